@@ -59,8 +59,8 @@ NOT_ON_A_REAL_CLUSTER = "it only works in a simulation, not on a real cluster"
 
 
 CLOCKS_DISAGREE = (
-    "The servers' clocks disagree, so {events} had an earlier timestamp than the cause. raftviz shows such "
-    "events right after their causes."
+    "The servers' clocks disagree. If an event has an earlier timestamp than its cause, raftviz shows it "
+    "right after the cause ({events} so far)."
 )
 
 

@@ -34,7 +34,7 @@ class Work(Protocol):
 
 def run_with_progress(words: str, work: Work) -> None:
     """Do a task. If it takes long, show a progress bar in the terminal."""
-    form = "{desc} {percentage:3.0f} % {bar}"
+    form = "{desc} {percentage:3.0f}% {bar}"
     with progress_bar(
         desc=words, total=100, delay=1.0, leave=False, disable=None, bar_format=form
     ) as bar:

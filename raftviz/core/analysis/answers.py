@@ -49,7 +49,7 @@ _HARMLESS_RULES = frozenset({
 })  # fmt: skip
 """The rules that affect no vote, log or disk, so that the answers hold with a bug in them."""
 
-_PRODUCED = Possibility(is_possible=True, reason="This run produced them.")
+_PRODUCED = Possibility(is_possible=True, reason="This run produced these logs.")
 
 FateWord = Literal["safe", "open", "doomed", "unknown"]
 
@@ -276,7 +276,7 @@ def possible_answers_at(moment: Moment) -> Generator[None, None, PositionAnswers
     else:
         limitation = "When membership can change, raftviz can't tell what can be lost."
         origin = Possibility(
-            None, "When membership can change, raftviz can't check logs it was given."
+            None, "When membership can change, raftviz can't tell whether these logs are possible."
         )
         if (yield from _has_possible_start(moment)):
             origin = _PRODUCED

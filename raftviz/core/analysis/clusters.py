@@ -96,7 +96,7 @@ def position_at(
     first = max(1, moment.committed.last_index) if is_long else 0
     if len(hosts) > MOST_SERVERS or any(log.last_index - first > MOST_ENTRIES for log in logs):
         raise NoPositionError(
-            f"it has more than {MOST_SERVERS} servers or {MOST_ENTRIES} open entries"
+            f"it has more than {MOST_SERVERS} servers or more than {MOST_ENTRIES} uncommitted entries"
         )
 
     def terms_of(log: Log, last: int) -> Terms:

@@ -36,8 +36,8 @@ IN_FLIGHT = Possibility(
 )
 
 _NEVER_WINS = (
-    "No matter what happens next, too many servers refuse to vote for a <candidate> {} this entry. They have "
-    "a higher last <term>, or the same last term and a longer log."
+    "No matter what happens next, too many servers will refuse to vote for a <candidate> {} this entry. Their "
+    "logs have a higher last <term>, or the same last term and more entries."
 )
 
 _Wanted = Callable[[Terms], bool]
@@ -178,8 +178,8 @@ class FateFinder:
         keepers = self._keepers(guard)
         template = (
             "Every <candidate> needs a vote from {keepers}, and each of them has {guard}. They won't vote for "
-            "a candidate without that entry. Its log would have a lower last <term>, or the same last term "
-            "and fewer entries."
+            "a candidate without that entry. Such a candidate's log would have a lower last <term>, or the "
+            "same last term and fewer entries."
         )
         if len(keepers) == len(self._possible):
             template = "Every server has {guard}, so every future <leader> will too."

@@ -49,7 +49,7 @@ NUMBERED_FOLLOWERS = "The number after “Follower” is read as part of the nam
 LEADING_TERM = "The first number in each log is read as an entry. If it's the current term, write “S1: 1 1 2 (term 3)”."
 UNUSUAL_FORM = (
     "This format is unusual, so check that the logs look right. A number after “term” is read as the current "
-    "term, and every other number as an entry. The usual format is “S1: 1 1 2 (term 3)”."
+    "term, and any other number in a log is read as an entry. The usual format is “S1: 1 1 2 (term 3)”."
 )
 ONE_LINE = (
     "There's more than one way to split this line into logs. To be safe, write one log per line."

@@ -203,7 +203,7 @@ SERVER_FIELDS = _by_name(
     PartField(
         "backlog",
         "waiting messages",
-        about="the ids of messages that arrived while the server was paused. It will process them later",
+        about="the IDs of messages that arrived while the server was paused. It will process them later",
     ),
     PartField(
         "batch_us",

@@ -70,7 +70,7 @@ class Settings:
     - ``interrupts_writes``: Whether a move or a wrong decision can interrupt a disk write that needs no
       time. With “off”, a move can hold a write only on a disk with a delay.
     - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
-    - ``drift``: The maximum clock error. With 5%, a clock can be up to 5 % too fast or too slow.
+    - ``drift``: The maximum clock error. With 5%, a clock can be up to 5% too fast or too slow.
     """
 
     servers: int = 5

@@ -155,9 +155,9 @@ class LogChoice:
                 "pattern, open the app and choose Home › Build your own Raft › Import a log…"
             )
         return (
-            f"{start} about Raft that raftviz recognizes. It can read these logs: {known_programs()}. For any "
-            "other program, describe its lines in a pattern. Use --pattern, or choose Home › Build your own "
-            "Raft › Import a log… in the app"
+            f"{start} about Raft that raftviz recognizes. raftviz can read these logs: {known_programs()}. For "
+            "any other program, describe its lines in a pattern. Use --pattern, or choose Home › Build your "
+            "own Raft › Import a log… in the app"
         )
 
 

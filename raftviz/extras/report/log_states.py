@@ -170,7 +170,7 @@ class LogStates:
             for event in self._crashes
         )
         if is_closed and has_crashed and shown.status == "":
-            why = f"raftviz concludes that {name} crashed because it later starts again without having shut down."
+            why = f"{name} later starts again without having shut down, so raftviz concludes that it crashed."
             yield self._down(server, "crashed", why)
         elif following is None and shown.status == "up":
             why = (

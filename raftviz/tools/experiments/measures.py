@@ -59,7 +59,7 @@ MEASURES: Mapping[str, Measure] = {
         "elections", "Servers started {value} in {terms}", "election", "No server started an election"
     ),
     "timeouts": Measure(
-        "candidate timeouts", "Across {terms}, candidates timed out {value} before getting enough votes",
+        "candidate timeouts", "Across {terms}, candidates timed out {value} without enough votes",
         "time", "No candidate had to try again",
     ),
     "split_votes": Measure("split votes", "The vote was split in {value}", "term", "No split votes"),

@@ -183,7 +183,7 @@ class SetApply(TimingAction):
 class SetClock(TimingAction):
     """Set the speed of the clock, for all servers or for one server.
 
-    With 120%, the clock runs 20 % too fast, so timers expire earlier.
+    With 120%, the clock runs 20% too fast, so timers expire earlier.
     """
 
     speed: action.ClockSpeed

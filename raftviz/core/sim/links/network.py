@@ -162,7 +162,7 @@ class Network:
         return bool(self.groups) and self.is_parted(source, target)
 
     def loses_all(self, source: Address, target: Address) -> bool:
-        """Return whether no message from ``source`` reaches ``target``, by a cut or by a loss of 100 %."""
+        """Return whether no message from ``source`` reaches ``target``, by a cut or by a loss of 100%."""
         return self.is_cut(source, target) or self.quality_of(source, target).loss >= 1
 
     def is_parted(self, source: Address, target: Address) -> bool:

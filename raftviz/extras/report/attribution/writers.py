@@ -35,8 +35,8 @@ UNKNOWN_WRITERS = (
 NO_WRITERS = f"this file has lines from several servers, but they don't say which server wrote them. {_HOW_TO_TELL}"
 
 OVERLAPPING = (
-    "{} have different lines from the same server at the same time. A clock may have jumped back, or they may "
-    "come from different clusters. raftviz doesn't assign these lines to any server."
+    "{} have different lines from the same server at the same time. A clock may have jumped back, or the "
+    "lines may come from different clusters. raftviz doesn't assign them to any server."
 )
 
 ONE_WRITER = "None of the lines in {} name their server. raftviz assumes one server wrote them all and calls it {}."

@@ -40,7 +40,7 @@ LOST_DATA = (
 UNSEEN_START = "The server may have restarted in between with older data."
 UNSTORED = (
     "The server restarted in between. It may have lost its data, been restored from a backup, or stopped "
-    "before it stored the first value."
+    "before it stored the earlier value."
 )
 IMPLIED_VOTE = "One of the lines only says that the server is a candidate."
 
@@ -209,7 +209,7 @@ class ProofFinder:
         if last and commit is not None and commit < old:
             is_leader = facts.get("role") == "leader" and term == last.facts.get("term")
             if is_leader or not doubt:  # a start explains it, and is no fault
-                text = f"{me}'s commit index dropped from {old} to {commit} while it was running."
+                text = f"{me}'s commit index dropped from {old} to {commit} while {me} was running."
                 self._add(Contradiction(properties.MONOTONIC_COMMIT_INDEX, text, last, line), old)
         if index is not None and commit is not None and index < commit:
             text = f"{me}'s commit index is {commit}, but its log ends at entry {index}."

@@ -33,7 +33,7 @@ MAX_FILES = 2_000
 MAX_DEPTH = 2
 """An archive can contain archives, but these cannot contain others."""
 
-TOO_MANY = f"{{}} has more than the limit of {MAX_FILES:,} files. Choose only the logs you need"
+TOO_MANY = f"{{}} has too many files (the limit is {MAX_FILES:,}). Choose only the logs you need"
 OUTER_LINK = "{} links to a file outside the folder. To read it, name the link directly"
 NO_FILE = "{} isn't a regular file"
 

@@ -109,9 +109,7 @@ class CauseSentences:
             case "panic":
                 return f"{name} exited with an error{when}"
             case _:
-                return (
-                    f"{self._name(problem.line.server)} logged a failed connection to {name}{when}"
-                )
+                return f"a failed connection to {name}, logged by {self._name(problem.line.server)}{when}"
 
     def _silence(self, view: LeaderlessView) -> Cause:
         server, leader = self._name(view.server), self._name(view.last_leader)

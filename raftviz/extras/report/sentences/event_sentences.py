@@ -187,11 +187,11 @@ def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
             text += f" The longest delay was {span_text(longest_us)}." if longest_us else ""
         case "lost_data" if events[0].kind_basis == "seen":
             text = (
-                f"A line logged{words.when('at', first)} by {name} shows that it's missing data the cluster "
-                "expects it to have."
+                f"{name} is missing data the cluster expects it to have, according to a line it "
+                f"logged{words.when('at', first)}."
             )
         case "lost_data":
-            text = f"A line logged{words.when('at', first)} by {name} shows that it lost data it had stored."
+            text = f"{name} lost data it had stored, as shown by a line it logged{words.when('at', first)}."
         case _:
             text = f"{name} exited with an error{when}."
             if len(details) > 1:
@@ -271,7 +271,7 @@ def _among(what: str, details: Counter[str]) -> str:
     parts = (
         f"{detail} ({counted(lines, 'line')})" for detail, lines in details.most_common(_MOST_NAMED)
     )
-    return f" The {what} include: {'; '.join(parts)}."
+    return f" Among the {what}: {'; '.join(parts)}."
 
 
 def _attempts(words: ReportWording, views: Sequence[LeaderlessView]) -> Statement:
@@ -285,7 +285,7 @@ def _attempts(words: ReportWording, views: Sequence[LeaderlessView]) -> Statemen
     if len(views) > 1:
         text += " It may have had a leader in between."
     if silent := view.asked.difference({view.server}, *(view.answered for view in views)):
-        text += f" raftviz didn't find a response from {words.names(silent)} in the logs."
+        text += f" raftviz didn't find a response from {listed(map(words.name, sorted(silent)), 'or')} in the logs."
     return Statement(text, "seen", [view.first, last], view.server)
 
 
@@ -353,7 +353,5 @@ def _end(words: ReportWording, event: ServerEvent) -> str:
     after = words.when("after", event.first) or " after its last line"
     text = f"{end}{after} and before its next start{words.when('at', event.last)}"
     if event.closing:
-        text += (
-            f". At this point, a connection to it from {words.name(event.closing.server)} failed"
-        )
+        text += f". A connection to it from {words.name(event.closing.server)} failed{words.when('at', event.closing)}"
     return text

@@ -44,7 +44,7 @@ UNKNOWN_TERMS = (
 )
 
 MIXED_GROUPS = (
-    "The lines from {} don't fit a single Raft group. They may come from several groups with the same id, or "
+    "The lines from {} don't fit a single Raft group. They may come from several groups with the same ID, or "
     "from several runs. raftviz can't tell those apart, so it doesn't know which ones have a leader."
 )
 
@@ -128,7 +128,7 @@ class LeaderSentences:
         if last.end:
             return self._causes.ending(last)
         if isinstance(doubt, Election):
-            return f"It didn't find a winner for term {doubt.term}.", [doubt.first]
+            return f"raftviz didn't find a winner for term {doubt.term}.", [doubt.first]
         if isinstance(doubt, Outage):
             return f"Later, {self._name(doubt.first.server)} lost contact with it.", [doubt.first]
         if isinstance(doubt, CitedLine):
@@ -158,7 +158,8 @@ class LeaderSentences:
         duration = outage.duration
         length = f" ({interval_text(duration or Interval())})" if _is_long(duration) else ""
         if outage.view is None:
-            text = f"At the end, the cluster has no leader. At least one server has been without one{since}."
+            text = "At the end, the cluster has no leader."
+            text += f" At least one server has been without one{since}." if since else ""
             if length and duration:
                 text += f" Every server has been without one for {interval_text(duration)}."
         else:
@@ -172,7 +173,7 @@ class LeaderSentences:
                 text += f" {MAY_BE_OVER}"
                 outage = attrs.evolve(outage, last=last, view=attrs.evolve(outage.view, last=last))
             if others := [view.server for view in views if view.server != server]:
-                text += f" The last lines from {words.names(others)} don't show a leader either."
+                text += f" {words.names(others)} also had no leader in {'their' if others[1:] else 'its'} last lines."
         why, lines = self._causes.loss(outage)
         longer, earlier = self._longer(outage)
         first = [outage.last, *outage.lines, *lines, *earlier]
@@ -241,7 +242,7 @@ class LeaderSentences:
         span_us = end.time_us - outage.first.time_us
         if span_us < max(1_000, self._words.account.log.precision_us + 1):
             return "Then"
-        return f"{self._words.elapsed(span_us)} after the first sign of this,"
+        return f"{self._words.elapsed(span_us)} after the first sign of the outage,"
 
     def _length(self, outage: Outage) -> str:
         duration, view = outage.duration, outage.view
@@ -299,11 +300,11 @@ class LeaderSentences:
     def _series(self, elections: Sequence[Election]) -> Statement:
         first, last = elections[0], elections[-1]
         text = f"At least {len(elections):,} more elections followed (terms {first.term} to {last.term})"
-        text += f"{self._words.when('at', last.first)}."
+        text += f", the last at {self._words.time_of(last.first)}." if last.first.is_timed else "."
         if candidates := {server for election in elections for server in election.candidates}:
             text += f" {self._words.names(candidates)} asked for votes."
         if first.failure:
-            text += f" Nobody won any of these {len(elections):,}."
+            text += f" None of these {len(elections):,} elections had a winner."
         else:
             text += " raftviz didn't find a winner."
         return Statement(text, "concluded", [first.first, *last.lines], first.first.server)

@@ -28,7 +28,7 @@ _EVENTS = {
     ),
     "no-majority": LineTopic("A leader stepped down{when} because it couldn't reach a majority."),
     "not-leader": LineTopic("A server stopped being leader{when}."),
-    "removed-self": LineTopic("A server learned that it was no longer a member{when}."),
+    "removed-self": LineTopic("A server learned{when} that it was no longer a member."),
     "leave": LineTopic("A server started leaving the cluster{when}."),
     "stop": LineTopic("A server started shutting down{when}."),
 }

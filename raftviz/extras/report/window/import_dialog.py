@@ -77,9 +77,9 @@ _ERRORS = (ScriptError, SlowPatternError, OSError)
 
 _HELP = (
     "<p>Each <b>[[line]]</b> has a regular expression that matches some lines in your log. A group like "
-    "<b>(?P&lt;term&gt;\\d+)</b> says what part of the line means. If the meaning isn't in the text, write it "
-    'below the expression: <b>role = "leader"</b>. raftviz uses the first expression that matches a '
-    "line.</p>"
+    "<b>(?P&lt;term&gt;\\d+)</b> says what that part of the line means. If the meaning isn't in the text, "
+    'write it below the expression: <b>role = "leader"</b>. raftviz uses the first expression that matches '
+    "a line.</p>"
 )
 
 

@@ -176,7 +176,7 @@ def _extension_answers(
                 VerdictAnswer(Safety.UNSAFE, headline, reason, harm.story, extension, end)
             )
         elif argument:
-            headline = f"If {extension}, it's not known to be safe."
+            headline = f"Not known to be safe if {extension}."
             reason = "raftviz has neither a proof nor a counterexample for that case."
             answers.append(VerdictAnswer(Safety.UNKNOWN, headline, reason, None, extension))
     return tuple(answers)

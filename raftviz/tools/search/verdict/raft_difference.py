@@ -129,7 +129,10 @@ class _ServerComparison:
         elif leads and not leads_in_raft:
             votes = [it.id for it in self.cluster.values() if _ballot(it) == _ballot(self.own)]
             share = self._too_few(Counted.VOTES, votes)
-            won = f"{self.name} won term {self.own.current_term} with votes from only {share}."
+            won = (
+                f"{self.name} won term {self.own.current_term} even though only {share} had voted for it in "
+                "that term."
+            )
             yield self._in_raft("doesn't win", won if share else "")
 
     @property
@@ -145,9 +148,7 @@ class _ServerComparison:
         extra = tuple(entry for entry in own if entry not in raft)
         leader = self.cluster.get(self.own.leader_id, self.own)
         if (missing or extra) and raft == old and self.raft.leader_id != leader.id != self.own.id:
-            followed = (
-                f"{self.name} followed {name(leader.id)}, a stale leader from an earlier term."
-            )
+            followed = f"{self.name} followed {name(leader.id)}, a leader from a stale term."
             yield self._in_raft("rejects the request", followed)
         elif kept := tuple(entry for entry in missing if entry in old):
             yield self._in_raft(f"keeps {distinct_entries_words(kept)}")

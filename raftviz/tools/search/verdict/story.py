@@ -161,7 +161,7 @@ def stuck_story(changes: Sequence[str], script: StoryScript) -> ToldStory | None
     story, _ = _told(changed, raft)
     reason = "With Raft's rules, the same cluster makes progress."
     if options.pre_vote:
-        reason += " PreVote is an optional Raft feature where a server only starts an election if it could win."
+        reason += " PreVote is an optional Raft feature: a server only starts an election if it could win."
     return ToldStory(story, ending, f"Why it's stuck: {cause} {reason}" if cause else reason)
 
 

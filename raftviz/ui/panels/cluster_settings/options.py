@@ -92,7 +92,7 @@ class OptionEditor(QObject):
         if row.limits:
             number = _NumberField(*row.limits, 0)
             number.setSpecialValueText(row.zero)
-            number.setSuffix(" %" if row.is_percent else "")
+            number.setSuffix("%" if row.is_percent else "")
             number.setKeyboardTracking(False)  # Wait until the user has typed the whole number.
             number.valueChanged.connect(
                 lambda new: self._choose(new / 100 if row.is_percent else new)

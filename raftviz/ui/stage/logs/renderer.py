@@ -23,7 +23,7 @@ class LogsRenderer:
     def paint(self, painter: QPainter, area: QRectF, pieces: list[Piece]) -> None:
         """Paint the rows. If the image already shows these pieces, only copy it."""
         ratio = painter.device().devicePixelRatio()
-        # Qt rounds each edge of a widget separately. So at 125 %, a height of 581.25 can cover 582 pixels.
+        # Qt rounds each edge of a widget separately. So at 125%, a height of 581.25 can cover 582 pixels.
         size = QSize(ceil(area.width() * ratio), ceil(area.height() * ratio))
         if self._image.size() != size or self._image.devicePixelRatio() != ratio:
             self._image, self._painted = QPixmap(size), None

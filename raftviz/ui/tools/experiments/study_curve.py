@@ -95,8 +95,8 @@ class StudyCurve(RunChart):
         self._heights.setWidth(self.fontMetrics().horizontalAdvance("00000") + 4)
         runs = counted(points[0].runs, "run") if points else "several runs"
         self.caption.setText(
-            f"The {curve_label(self._controller.study)}, with {runs} per setting. The dot is this run, the "
-            "line is the median, and the bars show the range."
+            f"This chart shows the {curve_label(self._controller.study)}, with {runs} per setting. The dot is "
+            "this run, the line is the median, and the bars show the range."
             + (" An × means some runs didn't finish." if crosses else "")
         )
         self.setAccessibleDescription(self._describe(current))

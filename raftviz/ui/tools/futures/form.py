@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.tools.futures.sentences import seconds_words
 
 KEPT = "Running timers are kept, so the server that times out first usually wins."
-DRAWN_AGAIN = "Running timers get new random values, so no server keeps a lucky lead."
+DRAWN_AGAIN = "Running timers get new random values, so no server keeps a lucky advantage."
 
 _RUNS = (RUNS, 1_000, 10_000)
 _DURATIONS_US = (ms(500), DURATION_US, ms(10_000), ms(60_000))

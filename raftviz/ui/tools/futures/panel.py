@@ -85,7 +85,7 @@ class FuturesView(JobPanel):
         column_layout(self._left, self.form, None, margins=0)
         self.possible = LinkLabel(wordWrap=True)
         self.possible.show_html(
-            "Futures show what's likely. <a href=\"answers\">Selection</a> proves what's possible."
+            "Futures show what's likely. The <a href=\"answers\">Selection</a> panel proves what's possible."
         )
         right = column_layout(
             None, self.told, self.results, self.possible, None, margins=0, spacing=8

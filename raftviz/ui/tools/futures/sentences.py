@@ -66,10 +66,10 @@ def origin_sentence(inquiry: Inquiry) -> str:
         if question.until_leader
         else f"for {seconds_words(question.duration_us)}"
     )
-    timers = "new" if question.fresh_timers else "the same"
+    timers = "new" if question.fresh_timers else "the existing"
     return (
-        f"Starting at {ms_words(origins[0].moment.time_us)} in {names}{before} and running {length}, with "
-        f"{timers} timers."
+        f"These futures start at {ms_words(origins[0].moment.time_us)} in {names}{before} and run {length}, "
+        f"with {timers} timers."
     )
 
 

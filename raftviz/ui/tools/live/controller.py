@@ -163,7 +163,9 @@ class LiveController(QObject):
         """Replace the servers that have lost their data by new members."""
         assert self._cluster is not None
         self._cluster.replace_lost()
-        self._controller.show_status("Adding the servers that lost their data back as new members…")
+        self._controller.show_status(
+            "The servers that lost their data are rejoining as new members…"
+        )
 
     def _check_cluster(self) -> None:
         """Report problems. While playback is paused, show how old the displayed state is."""

@@ -23,7 +23,7 @@ MOST_SERVERS = 9
 
 DELAYS = (
     ("200 ms: slow enough to see each message", 200),
-    ("50 ms: like crossing an ocean", 50),
+    ("50 ms: typical between continents", 50),
     ("None: as fast as your computer", 0),
 )
 """The network delays that the user can choose: their descriptions, and the delays in ms."""
