@@ -1,7 +1,7 @@
-"""The decisions of the Raft algorithm that are easy to implement incorrectly, with one function for each.
+"""The decisions in Raft that are easy to get wrong, with one function for each.
 
-The algorithm calls these functions through a ``Rules`` object. To show the effects of a typical bug,
-raftviz replaces one of these functions.
+The algorithm calls these functions through a ``Rules`` object. To show what a typical bug does,
+raftviz replaces one of them.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -24,122 +24,122 @@ from raftviz.raft.transition import ELECTION, FOLLOW, KEEP, Timer
 
 
 def accepts_term(current_term: int, message_term: int) -> bool:
-    """Return whether a server accepts a vote request or a response: its term must not be stale (§5.1).
+    """Return whether a server accepts a vote request or response, which must not have a stale term (§5.1).
 
-    Otherwise, a candidate could count votes from an earlier election.
+    Without this check, a candidate could count votes from an earlier election.
     """
     return message_term >= current_term
 
 
 def accepts_leader(current_term: int, leader_term: int) -> bool:
-    """Return whether a server accepts a leader's message. The message's term must not be stale (§5.1).
+    """Return whether a server accepts a leader's message, which must not have a stale term (§5.1).
 
-    Otherwise, a leader that was disconnected could replace entries of the current leader.
+    Without this check, a leader that was cut off could overwrite the current leader's entries.
     """
     return leader_term >= current_term
 
 
 def adopts_term(leader: Server, message: ServerMessage) -> bool:
-    """Return whether a leader moves to the term of a message: it does if this term is higher (§5.1)."""
+    """Return whether a leader adopts a message's term, which it does if that term is higher (§5.1)."""
     return message.term > leader.current_term
 
 
 def steps_down(leader: Server, message: ServerMessage) -> bool:
-    """Return whether a message makes a leader a follower: it does if its term is higher (§5.1).
+    """Return whether a leader steps down, which it does if the message has a higher term (§5.1).
 
-    The leader has not won the election of this term, so the term can have another leader.
+    The leader didn't win that term's election, so the term may have a different leader.
     """
     return message.term > leader.current_term
 
 
 def vote_in_term(voted_for: int, current_term: int, new_term: int) -> int:
-    """Return the server for which this server has voted in ``new_term``, or 0 if it has not voted.
+    """Return the ID of the candidate this server voted for in ``new_term``, or 0 if there's none.
 
-    When a server moves to a new term, it has not voted in this term yet (Figure 2).
+    A server that moves to a new term hasn't voted in that term yet (Figure 2).
     """
     return voted_for if new_term == current_term else 0
 
 
 def binding_vote(server: Server, request: RequestVoteRequest) -> int:  # noqa: ARG001 - used by a variant
-    """Return the earlier vote that a server must respect for each candidate: its vote in this term (§5.2)."""
+    """Return the vote a server has already cast in this term, no matter which candidate is asking (§5.2)."""
     return server.voted_for
 
 
 def may_vote(voted_for: int, candidate_id: int) -> bool:
     """Return whether the server can vote for this candidate (§5.2).
 
-    A server votes for only one candidate per term. If this candidate asks again, the server repeats
-    its vote.
+    A server only votes for one candidate per term. If that candidate retries, the server votes yes
+    again.
     """
     return voted_for in (0, candidate_id)
 
 
 def election_term(server: Server) -> int:
-    """Return the term in which a server starts an election. Each election has a new term (§5.2)."""
+    """Return the term for a server's next election. Every election starts a new term (§5.2)."""
     return server.current_term + 1
 
 
 def timer_for_election() -> Timer:
-    """Return what happens to the timer of a server that starts an election (§5.2).
+    """Return what happens to a server's timer when it starts an election (§5.2).
 
-    The server chooses a new random timeout, which prevents repeated split votes.
+    The server picks a new random timeout, so the vote is unlikely to split again and again.
     """
     return ELECTION
 
 
 def vote_request_recipients(others: tuple[int, ...], answered: frozenset[int]) -> tuple[int, ...]:
-    """Return the servers to which a candidate sends vote requests now (§5.2).
+    """Return the servers a candidate should send vote requests to right now (§5.2).
 
-    The candidate sends requests to all other servers at the same time. So a server that does not
-    respond cannot delay the election.
+    The candidate asks all the other servers at once, so one that isn't responding can't delay the
+    election.
     """
     return () if answered else others
 
 
 def timer_after_vote_request(granted: bool) -> Timer:  # noqa: FBT001 - same signature in each variant
-    """Return what happens to the election timer of a server that has responded to a vote request (Figure 2).
+    """Return what happens to a server's election timer after it answers a vote request (Figure 2).
 
-    If the server votes for the candidate, it resets the timer. Otherwise, the timer continues.
+    If the server votes yes, it resets the timer. Otherwise, the timer keeps running.
     """
     return ELECTION if granted else KEEP
 
 
 def last_log(log: Log) -> tuple[int, int]:
-    """Return the index and the term of a candidate's last log entry, for its vote requests (§5.4.1)."""
+    """Return the index and term of a candidate's last entry, which go in its vote requests (§5.4.1)."""
     return log.last_index, log.last_term
 
 
 def log_is_up_to_date(log: Log, last_log_index: int, last_log_term: int) -> bool:
-    """Return whether a candidate's log is at least as up-to-date as the log of the voter (§5.4.1).
+    """Return whether the candidate's log is at least as up-to-date as the voter's (§5.4.1).
 
-    The log whose last entry has the higher term is more up-to-date. If both terms are equal, the longer
-    log is more up-to-date.
+    The log whose last entry has the higher term is more up-to-date. If the terms are the same, the
+    longer log is more up-to-date.
     """
     return (last_log_term, last_log_index) >= (log.last_term, log.last_index)
 
 
 def quorum(voters: Collection[int], configuration: Configuration) -> bool:
-    """Return whether ``voters`` are a majority of all servers (§5.2)."""
+    """Return whether ``voters`` make up a majority of the cluster (§5.2)."""
     return is_quorum(voters, configuration)
 
 
 def has_won(role: Candidate, has_quorum: bool, configuration: Configuration) -> bool:  # noqa: ARG001, FBT001 - used by a variant
-    """Return whether a candidate has won after a response. Refusals do not matter (§5.2)."""
+    """Return whether a candidate has won after a response. Only yes votes count (§5.2)."""
     return has_quorum
 
 
 def log_with_new_leader(server: Server, leader: int) -> Log:  # noqa: ARG001 - used by a variant
-    """Return the log that a server keeps when it or another server becomes the leader: all of it (§5.3).
+    """Return the log a server keeps when a new leader is elected. Every server keeps all of it (§5.3).
 
-    The entries after its commit index can be committed, although the server does not know this yet.
+    Entries after its commit index may already be committed, even though it doesn't know that yet.
     """
     return server.log
 
 
 def follows_despite_mismatch() -> bool:
-    """Return whether a candidate follows the leader of its term although it rejects the entries (§5.2).
+    """Return whether a candidate follows its term's leader even when their logs don't match (§5.2).
 
-    It does, because the leader has won the election, whatever the candidate's log contains.
+    It does, because the leader has won the election, no matter what's in the candidate's log.
     """
     return True
 
@@ -153,51 +153,51 @@ def timer_after_rejection() -> Timer:
 
 
 def next_index_at_start(log: Log) -> int:
-    """Return the index of the first entry that a new leader sends to its followers (§5.3).
+    """Return the index of the first entry a new leader sends its followers (§5.3).
 
-    It is the index directly after the leader's last entry.
+    That's the index just after the leader's last entry.
     """
     return log.last_index + 1
 
 
 def begins_with_no_op(wanted: bool) -> bool:  # noqa: FBT001 - same signature in each variant
-    """Return whether a new leader appends an entry without a command, which is called a no-op (§5.4.2, §8).
+    """Return whether a new leader appends a no-op, an entry with no command (§5.4.2, §8).
 
-    ``wanted`` is the option ``no_op`` of the cluster. Committing the no-op also commits all entries
-    from earlier leaders.
+    ``wanted`` is the cluster's ``no_op`` option. Committing the no-op also commits the entries that
+    earlier leaders left in the log.
     """
     return wanted
 
 
 def heartbeat_to(leader: Leader, others: tuple[int, ...]) -> tuple[int, ...]:  # noqa: ARG001 - used by a variant
-    """Return the followers to which a leader sends heartbeats: all of them (§5.2, §5.5)."""
+    """Return the followers a leader sends heartbeats to, which is all of them (§5.2, §5.5)."""
     return others
 
 
 def last_to_send(first: int, last: int) -> int:  # noqa: ARG001 - used by a variant
-    """Return the last entry of a request that has room for the entries ``first`` to ``last`` (§5.3)."""
+    """Return the last index to send when a request has room for entries ``first`` to ``last`` (§5.3)."""
     return last
 
 
 def entry_term(current_term: int, command: Command) -> int:  # noqa: ARG001 - used by a variant
-    """Return the term of a new entry. It is always the current term of the leader (§5.3)."""
+    """Return the term for a new entry, which is always the leader's current term (§5.3)."""
     return current_term
 
 
 def entries_match(log: Log, prev_log_index: int, prev_log_term: int) -> bool:
-    """Return whether the follower's log matches the leader's log up to the new entries (§5.3).
+    """Return whether the follower's log matches the leader's up to where the new entries start (§5.3).
 
-    The follower must have an entry at ``prev_log_index`` with the same term. Entries in a snapshot are
-    committed, so they match the log of every later leader (§7).
+    The follower must have an entry at ``prev_log_index`` whose term is ``prev_log_term``. Entries
+    in a snapshot are committed, so they match every later leader's log (§7).
     """
     return prev_log_index < log.snapshot_index or log.term_at(prev_log_index) == prev_log_term
 
 
 def conflict_at(log: Log, index: int, leader_term: int) -> tuple[int, int]:  # noqa: ARG001 - used by a variant
-    """Return where the conflicting term begins in the follower's log, and the number of this term.
+    """Return the index where the conflicting term starts in the follower's log, along with that term.
 
-    A follower that rejects entries sends these two values to the leader. Then the leader can skip
-    all entries of this term (§5.3, end).
+    A follower sends these two values when it rejects entries. The leader can then skip the whole
+    term at once (end of §5.3).
     """
     return log.first_index_of_term_at(index), log.term_at(index) or 0
 
@@ -205,7 +205,7 @@ def conflict_at(log: Log, index: int, leader_term: int) -> tuple[int, int]:  # n
 def first_conflict(log: Log, entries: tuple[Entry, ...]) -> int | None:
     """Return the index of the first new entry that conflicts with the follower's log (§5.3).
 
-    Two entries conflict if they have the same index but different terms. Return None if there is no
+    Two entries conflict if they have the same index but different terms. Return None if there's no
     conflict.
     """
     if not entries or entries[0].index > log.last_index:
@@ -222,10 +222,10 @@ def first_conflict(log: Log, entries: tuple[Entry, ...]) -> int | None:
 
 
 def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
-    """Return the follower's log after it has stored the new entries (§5.3).
+    """Return the follower's log after it stores the new entries (§5.3).
 
-    If an entry conflicts with a new entry, the follower deletes this entry and all later ones. Then it
-    appends the missing entries. If the log already contains all new entries, the log does not change.
+    If one of its entries conflicts with a new one, the follower deletes that entry and everything
+    after it. Then it appends the entries it's missing. If it already has them all, nothing changes.
     """
     conflict = first_conflict(log, entries)
     if conflict is not None:
@@ -234,19 +234,19 @@ def merge_entries(log: Log, entries: tuple[Entry, ...]) -> Log:
 
 
 def kept_at_conflict(prev_log_index: int, commit_index: int) -> int:  # noqa: ARG001 - used by a variant
-    """Return up to which index a follower keeps the entries before a request that has a conflict (§5.3).
+    """Return the last index a follower keeps from before a request's entries when there's a conflict (§5.3).
 
-    It keeps all of them, because they match the leader's log. They can be committed, although the follower
-    does not know this yet.
+    It keeps all those earlier entries because they match the leader's log. They may already be
+    committed, even though the follower doesn't know that yet.
     """
     return prev_log_index
 
 
 def keeps_committed(conflict: int | None, commit_index: int) -> bool:
-    """Return whether a follower can delete conflicting entries, because it has not committed them (§5.4).
+    """Return whether a follower can delete conflicting entries without losing any it has committed (§5.4).
 
-    In correct Raft, a conflict is always after the commit index, so this is only an extra safety check.
-    If a bug is enabled, this check is disabled, because it would hide the effects of the bug.
+    In correct Raft, a conflict always comes after the commit index, so this is just an extra safety
+    check. It's turned off while a bug is enabled, because it would hide the bug's effects.
     """
     return conflict is None or conflict > commit_index
 
@@ -258,8 +258,8 @@ def commit_index_from(
 ) -> int:
     """Return a follower's new commit index after an AppendEntries request (§5.3).
 
-    The follower commits only entries up to the last entry of this request. Later entries in its log can
-    conflict with the leader's log.
+    The follower only commits up to the last entry in this request. Anything later in its log may
+    still conflict with the leader's.
     """
     return max(commit_index, min(request.leader_commit, request.last_new_index))
 
@@ -269,37 +269,36 @@ def match_index_after_success(
     match_index: int,
     response: AppendEntriesResponse,
 ) -> int:
-    """Return the index of the last entry that a follower certainly has after accepting entries (§5.3).
+    """Return the last index the leader knows a follower has, once that follower accepts entries (§5.3).
 
-    If an old response arrives late, a newer response may already have confirmed more entries. The
-    match index then stays the same.
+    If a response arrives late, a newer one may already have acknowledged more entries. In that
+    case, the match index stays the same.
     """
     return max(match_index, response.match_index)
 
 
 def next_index_after_success(next_index: int, match_index: int) -> int:
-    """Return the index of the next entry to send to a follower that has accepted entries (§5.3).
+    """Return the index of the next entry to send a follower that has accepted entries (§5.3).
 
-    The leader does not send entries again that the follower has confirmed.
+    The leader doesn't resend entries the follower has already acknowledged.
     """
     return max(next_index, match_index + 1)
 
 
 def skips_terms(wanted: bool) -> bool:  # noqa: FBT001 - same signature in each variant
-    """Return whether a leader goes back by a whole term after a rejection, and not by one entry (§5.3, end).
+    """Return whether a leader goes back a whole term after a rejection, not just one entry (end of §5.3).
 
-    ``wanted`` is the option ``skip_terms`` of the cluster.
+    ``wanted`` is the cluster's ``skip_terms`` option.
     """
     return wanted
 
 
 def back_off(log: Log, match_index: int, response: AppendEntriesResponse) -> int:
-    """Return which entry the leader sends next after a follower has rejected entries (§5.3, end).
+    """Return the index the leader retries from after a follower rejects entries (end of §5.3).
 
-    The leader skips all entries of the conflicting term at once. If the leader also has entries from
-    this term, it continues after the last of them. Otherwise, it continues with the follower's first
-    entry from this term. The result is always higher than the match index, so a late rejection causes
-    no harm.
+    The leader skips the whole conflicting term at once. If it has entries from that term too, it
+    retries just after the last one. Otherwise, it retries from the follower's first entry in that
+    term. The result is always higher than the match index, so a late rejection does no harm.
     """
     own = log.last_index_of_term(response.conflict_term) if response.conflict_term else None
     hint = response.conflict_index if own is None else own + 1
@@ -307,24 +306,24 @@ def back_off(log: Log, match_index: int, response: AppendEntriesResponse) -> int
 
 
 def next_index_after_rejection(next_index: int, match_index: int, retry_index: int) -> int:  # noqa: ARG001 - used by a variant
-    """Return a follower's next index after a rejection that calls for the entry ``retry_index`` (§5.3).
+    """Return a follower's next index after a rejection that says to retry from ``retry_index`` (§5.3).
 
-    If the leader has already gone back to this entry, the rejection changes nothing.
+    If the leader has already gone back that far, the rejection changes nothing.
     """
     return min(next_index, retry_index)
 
 
 def replicated_index(leader: Leader, configuration: Configuration) -> int:
-    """Return the index of the last entry that a majority of the servers stores (§5.3)."""
+    """Return the index of the last entry the leader knows is stored on a majority (§5.3)."""
     return quorum_index(leader.match_index, configuration) or 0
 
 
 def leader_commit_index(log: Log, replicated: int, current_term: int, commit_index: int) -> int:
-    """Return the index up to which a leader commits the entries in its log (§5.4.2).
+    """Return the leader's new commit index (§5.4.2).
 
-    A leader commits an entry only if a majority stores the entry and the entry is from the current
-    term. This also commits all earlier entries. Entries from an earlier term are not safe, even if a
-    majority stores them: a later leader can still replace them (Figure 8).
+    A leader only commits an entry from the current term, and only once a majority has stored it.
+    That commits all earlier entries too. An entry from an earlier term may not be safe even on a
+    majority, because a later leader could still overwrite it (Figure 8).
     """
     if replicated > commit_index and log.term_at(replicated) == current_term:
         return replicated
@@ -332,9 +331,9 @@ def leader_commit_index(log: Log, replicated: int, current_term: int, commit_ind
 
 
 def prev_log_term(log: Log, first: int) -> int:
-    """Return the term of the entry before ``first``.
+    """Return the term of the entry just before ``first``.
 
-    This entry can be the last one in the snapshot (§5.3, §7).
+    That may be the last entry in the snapshot (§5.3, §7).
     """
     term = log.term_at(first - 1)
     if term is None:
@@ -343,74 +342,74 @@ def prev_log_term(log: Log, first: int) -> int:
 
 
 def may_answer(index: int, commit_index: int) -> bool:
-    """Return whether the leader can respond to a client: the client's entry must be committed (§8)."""
+    """Return whether the leader can respond to a client, whose entry must be committed first (§8)."""
     return index <= commit_index
 
 
 def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
-    """Execute a client's command on the state machine. Repeated requests have no effect (§8).
+    """Execute a client's command on the state machine, unless it's a duplicate (§8).
 
-    A repeated request has the same serial number as the first request (dissertation §6.3).
+    A duplicate has the same serial number as the client's original request (dissertation §6.3).
     """
     return replica.apply(command)
 
 
 def applied_after_failure(last_applied: int, index: int) -> int:  # noqa: ARG001 - used by a variant
-    """Return the index of the last applied entry after a command has failed (§5.3).
+    """Return the index of the last applied entry after a command fails (§5.3).
 
-    The index stays the same, so the server executes the command again later.
+    The index stays the same, so the server retries the command later.
     """
     return last_applied
 
 
 def compaction_index(server: Server, through: int | None) -> int:
-    """Return the index of the last entry in a new snapshot. A snapshot contains only applied entries (§7)."""
+    """Return the index of the last entry in a new snapshot, which only covers applied entries (§7)."""
     return server.last_applied if through is None else min(through, server.last_applied)
 
 
 def needs_snapshot(last_included_index: int, commit_index: int) -> bool:
-    """Return whether a follower needs a snapshot: it must end after the follower's commit index (§7)."""
+    """Return whether a follower needs a snapshot, which it does if the snapshot ends after its commit index (§7)."""
     return last_included_index > commit_index
 
 
 def installed_state(old: Replica, received: Replica) -> Replica:  # noqa: ARG001 - used by a variant
-    """Return a follower's state machine after it installs a snapshot. No old value remains (Figure 13)."""
+    """Return a follower's state machine after it installs a snapshot, which replaces every old value (Figure 13)."""
     return received
 
 
 def retains_suffix(log: Log, last_included_index: int, last_included_term: int) -> bool:
-    """When a follower installs a snapshot, return whether its log keeps the entries after the snapshot.
+    """Return whether a follower that installs a snapshot keeps the entries that come after it.
 
-    The log must contain the last entry of the snapshot, with the same term. Otherwise, the follower
+    Its log must have an entry with the snapshot's last index and term. Otherwise, the follower
     deletes its whole log (Figure 13).
     """
     return log.term_at(last_included_index) == last_included_term
 
 
 def recovered(found: Persistent | None) -> Persistent | None:
-    """Return the state with which a server restarts, or None if it must not restart (Figure 2).
+    """Return the state a server restarts with, or None if it must not restart (Figure 2).
 
-    ``found`` is the state from the disk, or None if the disk is damaged. A server that restarts
-    with an empty state instead could vote twice in a term, and committed entries could be lost.
+    ``found`` is the state on its disk, or None if the disk is corrupted. If the server restarted
+    with an empty state instead, it could vote twice in a term, and committed entries could be lost.
     """
     return found
 
 
 def add_vote(granted: frozenset[int], voter: int, configuration: Configuration) -> frozenset[int]:  # noqa: ARG001 - used by a variant
-    """Return the servers that have voted for a candidate, including the server ``voter`` (§5.2).
+    """Return the servers that have voted for a candidate, now including ``voter`` (§5.2).
 
-    The result is a set, so a duplicated response does not count twice.
+    The result is a set, so a duplicate response doesn't count twice.
     """
     return granted | {voter}
 
 
 def wins_at_once(granted: frozenset[int], configuration: Configuration) -> bool:
-    """Return whether a candidate needs no other votes, because the cluster has only one server (§5.2)."""
+    """Return whether a candidate wins with just its own vote, because it's the only voter (§5.2)."""
     return is_quorum(granted, configuration)
 
 
 def must_persist(before: Server, after: Server) -> bool:
-    """Return whether a server must write its state to disk before it confirms the changes (Figure 2)."""
+    """Return whether a server must write its state to disk before acknowledging the changes (Figure 2)."""
     return (
         after.log is not before.log
         or after.current_term != before.current_term
@@ -420,10 +419,10 @@ def must_persist(before: Server, after: Server) -> bool:
 
 
 def first_write(stored: Persistent, changed: Persistent) -> Persistent:  # noqa: ARG001 - used by a variant
-    """Return what a server's disk contains after its first write in a new term: the whole change (Figure 2).
+    """Return what's on a server's disk after its first write in a new term: the whole change (Figure 2).
 
-    ``stored`` is the state on the disk before. A vote belongs to its term, so no crash may separate them.
-    If the result lacks a part of ``changed``, a second write follows.
+    ``stored`` is what was on disk before. A vote belongs to its term, so a crash must never
+    separate the two. If the result is missing part of ``changed``, a second write follows.
     """
     return changed
 
@@ -446,7 +445,7 @@ class ChangedRule:
 
 @attrs.frozen
 class Rules:
-    """The rules that the Raft algorithm follows. Each enabled bug replaces one rule by a wrong version."""
+    """The rules the Raft algorithm follows. Each enabled bug replaces one with a faulty version."""
 
     accepts_term: Callable[[int, int], bool] = accepts_term
     accepts_leader: Callable[[int, int], bool] = accepts_leader
