@@ -259,8 +259,8 @@ def _failure(check: KeyCheck, end: Return, server: int, naming: Naming) -> Check
         and step.event < call.event
     ]  # fmt: skip
     account = say(
-        "{client} got {result} from {server} for {command}{although}. Given their timing, no order of the "
-        "operations{on_key} can explain this response.",
+        "{client} got {result} from {server} for {command}{although}. No order of the operations{on_key} that "
+        "fits their timing can explain this response.",
         client=naming.mention(call.client),
         result=_shown(end.result),
         server=naming.mention(server),

@@ -50,7 +50,7 @@ LEADER_APPEND_ONLY = Property(
 LOG_MATCHING = Property(
     "Log Matching",
     "§5.3",
-    "If two logs have an entry with the same index and <term>, they're identical up through that entry.",
+    "If two logs have an entry with the same index and <term>, they're identical up to and including that entry.",
 )
 LEADER_COMPLETENESS = Property(
     "Leader Completeness",
@@ -82,8 +82,7 @@ ORDERING = Property(
 CORRECT_MATCH_INDEX = Property(
     "Correct Match Index",
     "Figure 2",
-    "If a leader's match index for a follower is n, that follower has all the leader's entries up through "
-    "entry n on disk.",
+    "If a leader's match index for a follower is n, that follower has the leader's first n entries on disk.",
 )
 CORRECT_SNAPSHOTS = Property(
     "Correct Snapshots",
@@ -141,13 +140,13 @@ LINEARIZABILITY = Property(
 NO_PANIC = Property(
     "No Panic",
     "Figure 2",
-    "No server ever stops because its algorithm reached an impossible state.",
+    "The algorithm never reaches an impossible state that forces a server to stop.",
 )
 TIMELY_REPLICATION = Property(
     "Timely Replication",
     "§5.3, §7",
     "After a leader commits an entry, its followers soon find out, unless a fault prevents it. Slow disks and "
-    "clocks only delay the news.",
+    "clocks can only delay this.",
 )
 BOUNDED_MESSAGES = Property(
     "Bounded Messages",
@@ -183,8 +182,8 @@ SUCCESSOR_HAS_ALL_ENTRIES = Property(
 CURRENT_READS = Property(
     "Current Reads",
     "§8, dissertation §6.4",
-    "A read reflects every entry that was committed when the client sent it. Only local reads can be stale. "
-    "Lease reads assume that clocks are nearly accurate.",
+    "A read reflects every entry that was committed before the client sent the read. Only local reads can be "
+    "stale. Lease reads assume that the clocks are accurate enough.",
 )
 LIVENESS = Property(
     "Liveness",

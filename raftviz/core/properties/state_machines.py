@@ -24,7 +24,8 @@ def applied_in_order(context: CheckContext) -> CheckFailure | None:
         return CheckFailure(
             say(
                 "{server} had applied up to {last_applied:entry}, but now it's back at "
-                "{other_last_applied:entry}. This index must never decrease while the server is running.",
+                "{other_last_applied:entry}. The last applied index must never decrease while a server is "
+                "running.",
                 server=context.naming.mention(new.id),
                 last_applied=old.last_applied,
                 other_last_applied=new.last_applied,
@@ -140,7 +141,7 @@ def correct_snapshots(context: CheckContext) -> CheckFailure | None:
             # The wrong state of this server is already reported. Do not also report the server's
             # snapshot of this state.
             return None
-        why = "the entries up to there produce a different state"
+        why = "the entries it covers produce a different state"
         if _had_state(context, known):
             servers.add(known.server)
             why = say(

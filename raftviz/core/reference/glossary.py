@@ -34,13 +34,13 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     GlossaryEntry(
         "acknowledgment",
         "A [follower]'s response saying that it has stored [entries] on disk. The [leader] counts "
-        "acknowledgments to work out which entries are [committed].",
+        "acknowledgments to decide which entries are [committed].",
         "§5.3",
         ("acknowledged", "acknowledges", "acknowledge", "acknowledgement", "acknowledgements"),
     ),
     GlossaryEntry(
         "AppendEntries",
-        "The request a [leader] uses to send [log] [entries] to a [follower]. With no entries in it, it's a "
+        "The request a [leader] uses to send [log] [entries] to a [follower]. A request with no entries is a "
         "[heartbeat].",
         "§5.3",
         search_words=("leaderId",),
@@ -100,8 +100,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     GlossaryEntry(
         "cluster",
         "The servers that work together to run one [replicated state machine]. There are usually three, five, "
-        "or seven. Odd numbers are best because four servers can't tolerate any more [crashes] than three. A "
-        "cluster of 2f + 1 servers tolerates f failures, so five servers can lose two.",
+        "or seven. The number is odd because four servers can't tolerate any more [crashes] than three. A "
+        "cluster of 2f + 1 servers tolerates f failures, so five servers tolerate two.",
         "§2",
     ),
     GlossaryEntry(
@@ -276,9 +276,9 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     GlossaryEntry(
         "liveness",
         "The ability to elect a [leader] and commit commands. Unlike [safety], it depends on timing. A "
-        "[majority] has to be running, and their messages have to take much less time than the [election "
-        "timeout]. In the CAP theorem, Raft is CP: during a [partition], it stays consistent, but the "
-        "minority side is unavailable.",
+        "[majority] has to be running, and messages have to take much less time than the [election timeout]. "
+        "In the CAP theorem, Raft is CP: during a [partition], it stays consistent, but the minority side is "
+        "unavailable.",
         "§2, §5.6",
         search_words=("availability", "CAP theorem"),
     ),
@@ -295,7 +295,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "log matching",
-        "If two [logs] have an [entry] with the same [index] and [term], they're identical up through that entry.",
+        "If two [logs] have an [entry] with the same [index] and [term], they're identical up to and "
+        "including that entry.",
         "§5.3",
     ),
     GlossaryEntry(
@@ -308,7 +309,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     GlossaryEntry(
         "matchIndex",
         "For each [follower], the [index] of the last [entry] it has acknowledged. The [leader] knows that "
-        "the follower's [log] matches its own up through that entry.",
+        "the follower's [log] matches its own up to that entry.",
         "Figure 2",
         ("match index", "match_index"),
     ),
@@ -371,9 +372,9 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "PreVote",
-        "An option that makes a server ask the others whether they would [vote] for it. It only starts an "
-        "[election] if a [majority] says yes. That way, a server that comes back after a network failure "
-        "doesn't disrupt the [leader].",
+        "An option that makes a server ask the others whether they would [vote] for it before it starts an "
+        "[election]. The server only goes ahead if a [majority] says yes. That way, a server that comes back "
+        "after a network failure doesn't disrupt the [leader].",
         "§9.6 of the dissertation",
         ("pre-vote", "pre-votes", "pre-candidate", "pre-candidates"),
     ),
@@ -456,9 +457,9 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "split brain",
-        "When two [leaders] both commit commands. Raft prevents this. During a [partition], a leader from a "
-        "stale [term] may still think it's the leader. But no [majority] will accept its new [entries], so it "
-        "can't commit them.",
+        "A situation where two [leaders] both commit commands, which Raft prevents. During a [partition], a "
+        "leader from a stale [term] may still think it's the leader. But no [majority] will accept its new "
+        "[entries], so it can't commit them.",
         "§5.2",
         search_words=("two leaders",),
     ),
@@ -498,9 +499,9 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "up-to-date",
-        "To compare two [logs], look at each one's last [entry]. The log with the higher [term] there is more "
-        "up-to-date. If the terms are the same, the longer log is more up-to-date. A server only votes for a "
-        "[candidate] whose log is at least as up-to-date as its own.",
+        "When you compare two [logs], the one whose last [entry] has the higher [term] is more up-to-date. If "
+        "the terms are the same, the longer log is more up-to-date. A server only votes for a [candidate] "
+        "whose log is at least as up-to-date as its own.",
         "§5.4.1",
         ("up to date",),
         search_words=("election restriction",),

@@ -79,7 +79,8 @@ def session_per_client(index: int, client: int) -> int:  # noqa: ARG001 - same s
     Mistake: the code uses the client's number as its session ID.
 
     Effect: Linearizability is violated. After a session expires, a delayed copy of the client's
-    registration makes it valid again. But the servers have forgotten which commands they executed
-    in that session. If a delayed copy of one arrives, they execute it a second time.
+    registration makes the session valid again. But the servers have forgotten which commands they
+    executed in that session. If a delayed copy of one of those commands arrives, they execute it a
+    second time.
     """
     return -client

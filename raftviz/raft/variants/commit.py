@@ -17,12 +17,12 @@ from raftviz.raft.variants.variant import Extension, Liveness, replaces
 def commit_min_log_len(request: AppendEntriesRequest, log: Log, commit_index: int) -> int:
     """Correct: a follower only commits as far as the request shows that its log matches the leader's.
 
-    Mistake: Figure 2 says “index of last new entry”, meaning the last entry in the request. The
-    code uses the last entry in the follower's log instead. A heartbeat has no entries, so after
-    one, the follower's last entry can be a later one.
+    Mistake: Figure 2 says “index of last new entry”, meaning the last entry in the request. The code
+    uses the last entry in the follower's log instead. That can be a later entry, for example after a
+    heartbeat, which carries no entries.
 
-    Effect: State Machine Safety is violated. The follower's log may end with entries from an old
-    leader, and it applies them before the new leader can replace them.
+    Effect: State Machine Safety is violated. The follower may have entries from an old leader at the
+    end of its log. It applies them before the new leader can overwrite them.
     """
     return max(commit_index, min(request.leader_commit, log.last_index))
 
@@ -43,11 +43,11 @@ def even_majority(leader: Leader, configuration: Configuration) -> int:
     Mistake: the leader commits an entry when only half the servers have stored it. Most tests miss
     this because they use 3 or 5 fixed members, where half rounds up to a majority.
 
-    Effect: Commit Quorum is violated. Two out of four servers are enough to commit an entry, so
-    it's lost if those two disks are destroyed. With fixed members, crashes alone can't lose it. A
+    Effect: Commit Quorum is violated. Two out of four servers are enough to commit an entry, so it's
+    lost if those two disks are destroyed. With fixed members, crashes alone can't destroy it. A
     candidate still needs three of the four votes, and at least one of those voters has the entry.
-    During a membership change, this code also counts only the new members, which is wrong even with
-    3 or 5 servers.
+    During a membership change, this code also counts only the new members, which is wrong even with 3
+    or 5 servers.
     """
     match = sorted(leader.match_index.get(voter, 0) for voter in configuration.voters)
     return match[len(match) // 2]

@@ -36,7 +36,7 @@ def name_hint(typed: str, names: Mapping[str, str]) -> str:
     for name in carried:
         if name.lower().replace("log", "") == re.sub("get|log|entry|current", "", value):
             return _suggestion(name, names)
-    return f". From the sender, this rule only knows {listed(carried)}"
+    return f". This rule only gets {listed(carried)} from the sender"
 
 
 def merged_names_text(first: NameUse, second: NameUse, names: Mapping[str, str]) -> str:

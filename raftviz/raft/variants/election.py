@@ -72,8 +72,8 @@ def votes_counted_not_set(
 def half_of_votes_wins(voters: Collection[int], configuration: Configuration) -> bool:
     """Correct: a candidate needs votes from more than half the servers, such as 3 of 4.
 
-    Mistake: a candidate wins with half the votes. Most tests miss this because their clusters
-    always have 3 or 5 members. With exact division, 2 out of 5 votes still aren't enough.
+    Mistake: a candidate wins with half the votes. Most tests miss this because their clusters always
+    have 3 or 5 members. As long as the code doesn't round down, 2 out of 5 votes still aren't enough.
 
     Effect: Election Safety is violated. With four servers, two candidates can win the same term
     with two votes each. They can then commit different entries at the same index.
@@ -338,7 +338,8 @@ def leader_ignores_higher_term(leader: Server, message: ServerMessage) -> bool: 
     candidates compare terms.
 
     Effect: the old leader can't make progress. The others reject its requests, so it can't commit
-    anything new. It also never votes or stores their entries, so the cluster is missing a server.
+    anything new. It also never votes or stores the new leader's entries, so in effect the cluster has
+    lost a server.
 
     Safe: it's as if the network had lost those messages, which Raft tolerates. But the old leader
     never rejoins the cluster, and its clients never get a response.

@@ -84,7 +84,7 @@ def compact_uncommitted(server: Server, through: int | None) -> int:
     the snapshot.
 
     Effect: the “Ordering” property is violated. The snapshot replaces an entry the server hasn't
-    applied, so the server never executes its command. If that entry isn't committed, the next
+    applied, so the server never executes that entry's command. If that entry isn't committed, the next
     leader can no longer replace it on this server.
     """
     last_index = server.log.last_index
@@ -136,8 +136,8 @@ def vote_never_reset(voted_for: int, current_term: int, new_term: int) -> int:  
     Effect: the cluster can't make progress. Every server has voted for the first leader. After that
     leader crashes, they still say no to every other candidate, even in later terms.
 
-    Safe: a server still votes for at most one candidate per term. It just says no more often. But
-    once it has voted, it says no to every other candidate in later terms, so they can't get a
+    Safe: a server still votes for at most one candidate per term. It just says no more often. But once
+    it has voted, it says no to every other candidate in later terms, so those candidates can't get a
     majority.
     """
     return voted_for
@@ -189,7 +189,7 @@ def vote_saved_before_term(stored: Persistent, changed: Persistent) -> Persisten
     "leader_completeness",
 )
 def snapshot_clears_log(log: Log, last_included_index: int, last_included_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: if a follower's log has the snapshot's last entry, it keeps everything after that entry.
+    """Correct: if a follower's log has a snapshot's last entry, it keeps everything after that entry.
 
     Mistake: the code always deletes the whole log. A snapshot is usually newer than all of the
     follower's entries, so this rarely matters.
@@ -245,7 +245,7 @@ def old_snapshot_installed(last_included_index: int, commit_index: int) -> bool:
     "correct_snapshots",
 )
 def snapshot_keeps_conflict(log: Log, last_included_index: int, last_included_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: if a follower's log conflicts with the snapshot's last entry, it deletes its whole log.
+    """Correct: if a follower's log conflicts with a snapshot's last entry, it deletes its whole log.
 
     Mistake: the code only checks that the log has an entry at that index, without comparing terms.
     So the log keeps the wrong term at that index, along with all the entries after it.

@@ -20,8 +20,8 @@ from raftviz.raft.variants.variant import PROGRESS, Liveness, replaces
 def next_index_is_len(log: Log) -> int:
     """Correct: a new leader sets next_index to the index just after its last entry.
 
-    Mistake: the code sets next_index to the length of the log. That would be right if the first
-    entry had index 0. But Raft starts at 1, so the length is the index of the last entry.
+    Mistake: the code sets next_index to the length of the log. That would be right if the first entry
+    had index 0. But Raft's log starts at index 1, so the length is the index of the last entry.
 
     Effect: if the log is empty, next_index is 0. There's no entry 0 to send, so the leader stops
     with an error. With a longer log, the bug is harder to find, because the leader just sends one
@@ -44,9 +44,9 @@ def next_index_is_len(log: Log) -> int:
 def count_next_index(leader: Leader, configuration: Configuration) -> int:
     """Correct: when the leader counts an entry's copies, it only counts the acknowledged ones.
 
-    Mistake: the code uses the entry before next_index instead of match_index, the last entry a
-    follower has acknowledged. Usually they're the same. But if the leader sends several requests
-    without waiting for responses, the entry before next_index has only been sent.
+    Mistake: the code uses the entry before next_index instead of match_index, the last entry a follower
+    has acknowledged. Usually they're the same. But if the leader sends several requests without waiting
+    for responses, the entry before next_index is just the last one it sent.
 
     Effect: State Machine Safety is violated. The leader commits an entry even though the message
     carrying it was lost. The next leader may not have that entry.
@@ -162,7 +162,7 @@ def caller_supplies_term(current_term: int, command: Command) -> int:  # noqa: A
     lesson="batching-and-pipelining",
 )
 def pipeline_unchecked(log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG001 - same signature as the rule
-    """Correct: a follower only appends entries if its log matches the leader's up to that point.
+    """Correct: a follower only appends entries if its log matches the leader's up to where they start.
 
     Mistake: the code only checks that the log has an entry just before the new ones. It doesn't
     compare that entry's term.
@@ -215,11 +215,11 @@ def heartbeats_one_by_one(leader: Leader, others: tuple[int, ...]) -> tuple[int,
     acknowledged its entries yet, the code doesn't go on to the next.
 
     Effect: the cluster can't make progress. If one follower doesn't acknowledge its entries, the
-    followers after it get no heartbeats. They elect a new leader, but it has the same problem.
+    followers after it get no heartbeats. They elect a new leader, which then has the same problem.
 
-    Safe: this only delays heartbeats, and Raft tolerates delays. But while the leader is waiting on
-    a crashed follower, it doesn't resend lost entries to the others. They usually replace the
-    leader then. PreVote can prevent that election, in which case the entry is never committed.
+    Safe: this only delays heartbeats, and Raft tolerates delays. But while the leader is waiting on a
+    crashed follower, it doesn't resend lost entries to the others. Usually they then elect a new
+    leader. PreVote can prevent that election, in which case the entry is never committed.
     """
     for place, follower in enumerate(others, 1):
         if leader.flow[follower].in_flight:
@@ -269,8 +269,8 @@ def rejection_counted_twice(next_index: int, match_index: int, retry_index: int)
     least 1. But a follower rejects the same request twice if the leader resends it or the network
     duplicates it.
 
-    Effect: if the leader has already gone back to entry 1, next_index becomes 0. There's no entry 0
-    to send, so the leader stops with an error. Later in the log, the leader just sends one extra
+    Effect: if the leader has already gone back to entry 1, next_index becomes 0. There's no entry 0 to
+    send, so the leader stops with an error. If it hasn't gone back that far, it just sends one extra
     entry.
 
     Safe: nextIndex is only a guess, and followers keep the entries that match. But a leader that

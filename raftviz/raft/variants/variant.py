@@ -121,8 +121,8 @@ class Variant:
             return self.replacement.__doc__ or ""
         rule = CONDITION_RULES[self.condition.rule]
         return (
-            f"Correct: {rule.sentence} {rule.raft}.\n\nMistake: {self.title}.\n\nEffect: there's no way to "
-            "know in advance what a condition you wrote will do."
+            f"Correct: {rule.sentence} {rule.raft}.\n\nMistake: {self.title}.\n\nEffect: the result of a "
+            "condition you write isn't known in advance."
         )
 
     def paragraph(self, label: str) -> str:

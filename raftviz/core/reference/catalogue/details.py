@@ -12,7 +12,7 @@ _VOTES = (
         }),
     ),
     clause(
-        "A candidate sends vote requests to {}. They include {}.",
+        "A candidate sends vote requests to {}. Each request includes {}.",
         "start-election",
         slot("all servers at once", {"one server at a time": "votes_one_by_one"}),
         slot("its last log index", {"an index that's one too low": "last_index_off_by_one"}),
@@ -64,11 +64,11 @@ _SENDING = (
         slot("a no-op", {"nothing of its own": "no_no_op"}),
     ),
     clause(
-        "A new leader's nextIndex for each follower starts {}.",
+        "After an election, each follower's nextIndex starts {}.",
         "next-index",
-        slot("just after its last entry", {
+        slot("just after the leader's last entry", {
             "at 1": "next_index_starts_at_one",
-            "at its last entry": "next_index_is_len",
+            "at the leader's last entry": "next_index_is_len",
         }),
     ),
     clause(
@@ -133,7 +133,7 @@ _TIMERS = (
         slot("a majority", {"at least one follower": "one_follower_is_enough"}),
     ),
     clause(
-        "When CheckQuorum makes a leader step down, it {} its vote.",
+        "When CheckQuorum makes a leader step down, the leader {} its vote.",
         "check-quorum",
         slot("keeps", {"forgets": "deposed_forgets_vote"}),
     ),
@@ -233,7 +233,7 @@ _MEMBERS = (
     clause(
         "A new server can vote {}.",
         "catch-up",
-        slot("once it has caught up on the log", {"right away": "learner_votes_at_once"}),
+        slot("only after catching up on the log", {"right away": "learner_votes_at_once"}),
     ),
     clause(
         "A removed server stops starting elections once its removal is {}.",

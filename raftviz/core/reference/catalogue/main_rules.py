@@ -119,14 +119,14 @@ _COMMITTING = (
             "entryTerm == currentTerm",
             "is stored on every server": "commit_needs_all",
         }, "commits"),
-        slot("if the entry is from its own term", {
+        slot("if the entry is from the current term", {
             "even if the entry is from an earlier term": "commit_any_term",
-            "if the entry is from its own term or the one just before": OF_PREVIOUS_TERM,
-            "if the entry is from its own term or is on every server": ON_ALL_SERVERS,
-            "if the leader's last entry is from its own term": "commits: copies > servers / 2 and myLastTerm "
+            "if the entry is from the current term or the one just before": OF_PREVIOUS_TERM,
+            "if the entry is from the current term or is on every server": ON_ALL_SERVERS,
+            "if the leader's last entry is from the current term": "commits: copies > servers / 2 and myLastTerm "
             "== currentTerm",
             "if one follower has an entry from the leader's term": "one_copy_of_own_term",
-            "if the entry is from its own term, and then commits its whole log": "commits_whole_log",
+            "if the entry is from the current term, and then commits its whole log": "commits_whole_log",
             "as in Raft, but only one entry per response": "commits_one_entry",
             "unless that would commit an entry from an earlier term": "old_entries_block",
         }, "commits"),

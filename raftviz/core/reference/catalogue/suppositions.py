@@ -19,8 +19,8 @@ SUPPOSITIONS = {
     "up_to_date: (lastLogTerm, lastLogIndex) >= (myLastTerm, myLastIndex) or lastLogIndex > myLastIndex":
         "a longer or newer log gets the vote",
     "up_to_date: lastLogTerm >= myLastTerm and lastLogIndex >= myLastIndex":
-        "term and length must both be enough",
-    "up_to_date: lastLogIndex >= commitIndex": "reaching the commit index is enough",
+        "a log can't be behind in term or length",
+    "up_to_date: lastLogIndex >= commitIndex": "a log only has to reach commitIndex",
     "vote_needs_better_log": "voters say no to an identical log",
     "no_log_check": "voters don't check the log",
     "half_of_votes_wins": "half the votes are enough",
@@ -131,10 +131,10 @@ SUPPOSITIONS = {
     "lease_never_ends": "a lease never expires",
     "direct_switch": "membership changes in one step",
     "several_changes_at_once": "membership changes overlap",
-    "change_without_own_entry": "a new leader changes membership early",
+    "change_without_own_entry": "a new leader changes membership at once",
     "learner_votes_at_once": "a new server can vote right away",
-    "removed_too_early": "a removed server gives up too early",
-    "hand_over_too_early": "leadership is transferred too early",
+    "removed_too_early": "a removed server gives up right away",
+    "hand_over_too_early": "leadership is transferred right away",
 }  # fmt: skip
 
 

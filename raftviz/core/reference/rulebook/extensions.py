@@ -115,9 +115,9 @@ MEMBERS = Chapter(
         ),
         Rule(
             "catch-up",
-            "A new server starts as a learner, which receives the log but can't vote. It becomes a voter when "
-            "the leader sees it has almost caught up and changes the membership. If a new leader takes over "
-            "before then, it continues the change.",
+            "A new server starts as a learner, which receives the log but can't vote. Once it has almost "
+            "caught up, the leader changes the membership to make it a voter. If a new leader takes over "
+            "before then, that leader continues the change.",
             (rules.has_caught_up, membership.next_round, membership.continue_change),
         ),
         Rule(
@@ -129,8 +129,8 @@ MEMBERS = Chapter(
         ),
         Rule(
             "leave-cluster",
-            "If a membership change removes the leader, it stays leader until that change is committed. Once "
-            "a server's removal is committed, it doesn't start elections.",
+            "A leader that's being removed from the cluster stays leader until that change is committed. Once "
+            "a server's removal is committed, the server doesn't start elections.",
             (rules.may_start_election, membership.continue_change),
         ),
     ),
@@ -160,8 +160,8 @@ READS = Chapter(
         Rule(
             "lease-read",
             "After a majority responds to heartbeats, no other server can become leader for a short time, "
-            "called the lease. Until it expires, the leader answers reads right away. This is only safe if "
-            "the clocks are accurate enough.",
+            "called the lease. Until the lease expires, the leader answers reads right away. This is only "
+            "safe if the clocks are accurate enough.",
             (rules.lease_is_valid, reads.accept_read),
         ),
         Rule(
@@ -178,8 +178,8 @@ SESSIONS = Chapter(
         Rule(
             "expire-sessions",
             "The servers can limit the number of client sessions. In that case, each client must open a "
-            "session before sending commands. When there are too many, the servers delete the least recently "
-            "used session and reject any later commands from it.",
+            "session before sending commands. When there are too many sessions, the servers delete the least "
+            "recently used one and reject any later commands from it.",
             (rules.session_id, Replica.execute),
         ),
     ),

@@ -106,7 +106,7 @@ INSTALL_SNAPSHOT = Chapter(
         ),
         Rule(
             "repeat-chunk",
-            "If part of the snapshot is lost, the leader resends it with the next round of heartbeats.",
+            "If one part of the snapshot is lost, the leader resends that part with the next round of heartbeats.",
             (next_transfer, handle_install_snapshot_response),
             section="§5.5, §7",
         ),
@@ -126,8 +126,8 @@ INSTALL_SNAPSHOT = Chapter(
         Rule(
             "install",
             "Once the last part of a newer snapshot arrives, the snapshot replaces the follower's state "
-            "machine and its log up through last_included_index. The follower only keeps later entries if its "
-            "own entry at that index has the same term as in the snapshot.",
+            "machine and its log up to last_included_index. The follower only keeps later entries if its own "
+            "entry at that index has the same term as in the snapshot.",
             (install_snapshot, rules.retains_suffix, rules.installed_state),
             section="Figure 13",
         ),

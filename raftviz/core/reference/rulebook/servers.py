@@ -29,7 +29,7 @@ ALL_SERVERS = Chapter(
         ),
         Rule(
             "retry-apply",
-            "If a temporary error keeps a server from applying an entry, it retries that entry before "
+            "If a server can't apply an entry because of a temporary error, it retries that entry before "
             "applying the next one.",
             (rules.applied_after_failure, apply_committed),
         ),
@@ -158,9 +158,9 @@ LEADERS = Chapter(
         ),
         Rule(
             "own-term-only",
-            "Being stored on a majority isn't enough to commit an entry from an earlier term, because a later "
-            "leader could still replace it. Wait until a majority has stored an entry from your current term, "
-            "then commit that entry and everything before it.",
+            "Don't commit an entry from an earlier term just because a majority has stored it. A later leader "
+            "could still overwrite it. Wait until a majority has stored an entry from your current term, then "
+            "commit that entry and everything before it.",
             (rules.leader_commit_index,),
         ),
         Rule(

@@ -54,7 +54,8 @@ PERSISTENT = Chapter(
         ),
         Rule(
             "snapshot",
-            "snapshot: a copy of the state machine. It replaces all log entries up through last_included_index.",
+            "snapshot: a copy of the state machine. It replaces all log entries up to and including "
+            "last_included_index.",
             (Snapshot,),
             seen_in=changes(lambda was, now: was.snapshot is not now.snapshot),
             section="§7",

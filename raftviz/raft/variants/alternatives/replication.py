@@ -68,7 +68,7 @@ def checks_first_entry_only(log: Log, entries: tuple[Entry, ...]) -> Log:
 
 @alternative("merge_entries", "§5.3")
 def keeps_entries_after_conflict(log: Log, entries: tuple[Entry, ...]) -> Log:
-    """A follower overwrites conflicting entries but keeps any past the end of the request."""
+    """A follower overwrites conflicting entries but keeps the entries beyond the end of the request."""
     later = log.slice(entries[-1].index + 1, log.last_index)
     conflict = first_conflict(log, entries)
     if conflict is not None:

@@ -51,8 +51,8 @@ role:learner | Learner | The server receives all log entries but can't vote yet.
 role:not a member | Not a member | An empty disc: the server's own log doesn't list it as a member. A new or
     removed server keeps its role until it gets the new list of members.
 timer:election | Election timeout | The arc shows how long the server has until it times out. When the arc
-    is gone, the server starts an election. A leader only has an arc with CheckQuorum. When it runs out, the
-    leader steps down unless a majority has responded.
+    is gone, the server starts an election. With CheckQuorum, a leader has an arc too. When that one is
+    gone, the leader steps down unless a majority has responded.
 status:crashed | Crashed | Gray, with a dotted outline and a dark bar. The server has lost everything in
     memory, but not what's on its disk.
 status:paused | Paused | The server isn't running, but it keeps what's in memory. Messages to it wait until
@@ -109,8 +109,8 @@ shape:hint | Not the leader | A response from a server that isn't the leader. If
     it says so.
 
 Links
-link | Link | A faint line that messages travel along between two servers. It isn't drawn in large clusters,
-    in the view of a single server, or in recordings with no information about the network.
+link | Link | A faint line between two servers that carries their messages. Links aren't drawn in large
+    clusters, in the view of a single server, or in recordings with no information about the network.
 link:dotted | Link to a crashed server | A dotted line. The crashed server doesn't receive any messages.
 side | Partition | No message between servers can cross the tear, but one that's already past it still
     arrives. Each side shows how many servers it has and whether it can elect a leader and commit entries.
@@ -148,8 +148,8 @@ cell:no-op | No-op | An entry with no command. Each leader starts its term with 
 cell:members | New members | The tile lists the voters, with any learners in brackets. A “joint” tile has
     both the old and new voters. A narrow tile only shows the change, such as “+S4”. While the servers
     disagree, each card points to the list it's using.
-cell:skipped | Duplicate | The server had already executed this command, so it skipped it. A small tile
-    shows ↺ instead of the word.
+cell:skipped | Duplicate | The server had already executed this command, so it skipped the duplicate. A
+    small tile shows ↺ instead of the word.
 cell:struck | Deleted | The server just deleted this entry. If it was replaced, it appears below the new
     entry.
 cell:harmed | Entries in conflict | Red entries contradict each other, or they contradict the red receipt or
@@ -171,7 +171,7 @@ line:waits | What a server is waiting for | A card's last line says how many mor
     counts itself once it has saved the entry. The same line shows what the server just decided.
 line:voters | Members | During a membership change, the first line below a log lists the voters according to
     that log. If all the servers agree, only one card shows the list.
-mark:match_index | matchIndex | The leader knows that this follower's log matches its own up through this
+mark:match_index | matchIndex | The leader knows that this follower's log matches its own up to this
     entry. Select the leader to see this mark.
 mark:next_index | nextIndex | The next entry the leader will send this follower. Select the leader to see
     this mark.
