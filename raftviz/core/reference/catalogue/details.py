@@ -15,7 +15,7 @@ _VOTES = (
         "A candidate sends vote requests to {}. Each request includes {}.",
         "start-election",
         slot("all servers at once", {"one server at a time": "votes_one_by_one"}),
-        slot("its last log index", {"an index that's one too low": "last_index_off_by_one"}),
+        slot("the candidate's last log index", {"an index that's one too low": "last_index_off_by_one"}),
     ),
     clause(
         "A candidate counts {}.",
