@@ -74,7 +74,9 @@ def _new_labels(
             continue
         wording = (quote[: covered[0].start()] + filled + quote[covered[-1].end() :]).strip()
         if shared == parts:
-            yield wording, True
+            # If a row only adds words, a quote that has them already stays as it is.
+            if not (has_quote(new, old) and has_quote(quote, filled)):
+                yield wording, True
         elif _has_word("".join(shared)) and not has_quote(wording, quote):
             yield wording, False
 
@@ -97,7 +99,8 @@ def _filled(new: str, parts: Sequence[str], words: Sequence[str]) -> str | None:
 @lru_cache(maxsize=4096)
 def _pattern(part: str) -> re.Pattern[str]:
     # After a letter, as in “t{term}”, only a number fits. Otherwise “the” would be a term.
-    value = r"[\\d_–]+" if re.search(r"\w{", part) else r"[\\w–]+"
+    # No name is a preposition. Otherwise “voted for S1” would match “voted {server}”.
+    value = r"[\\d_–]+" if re.search(r"\w{", part) else r"(?!(?:for|to)$)[\\w–]+"
     return re.compile(re.sub(r"\\{(\w+)\\}", rf"(?P<\1>{value})", re.escape(part)), re.IGNORECASE)
 
 

@@ -40,7 +40,7 @@ from tests.ui.stage.random_runs import random_sale
 
 RECORDED = golden_path("quotable-words")
 
-_OLDER_ROWS = 60
+_OLDER_ROWS = 59
 """These rows are older than the record, so they can't explain why a recorded text is gone."""
 
 _REMOVED = "removed"

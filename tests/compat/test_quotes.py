@@ -96,6 +96,18 @@ def test_a_word_is_not_mistaken_for_a_letter_with_a_number():
     assert read_quote("text", "stores in term 2").wordings == ("stores in term 2",)
 
 
+@pytest.mark.parametrize(
+    ("words", "wordings"),
+    [
+        ("voted S1", {"voted S1", "voted for S1", "voted for itself"}),
+        ("voted for S1", {"voted for S1", "voted for itself"}),
+        ("would vote for S1", {"would vote for S1"}),
+    ],
+)
+def test_a_row_does_not_add_words_that_a_quote_already_has(words, wordings):
+    assert {*read_quote("text", words).wordings} == wordings
+
+
 def test_a_quote_that_matches_many_rows_has_few_wordings():
     quote = read_quote("text", " ".join(["down stored heals t1 vote?"] * 7))
     assert len(quote.wordings) + len(quote.guesses) < 1000
@@ -131,4 +143,4 @@ def test_a_forgotten_row_is_named_until_it_is_added(monkeypatch):
 
 def test_an_older_row_with_the_same_words_does_not_hide_a_forgotten_row():
     drawn = {"card text: chose S1", "card text: voted for itself"}
-    assert '("voted ' in missing_rows(["card text: voted S1"], drawn)
+    assert '("voted for S1", ' in missing_rows(["card text: voted S1"], drawn)

@@ -120,7 +120,7 @@ def client_offers(moment: Moment, client: int) -> Iterator[Offer]:
     known = moment.state.clients.get(client)
     # “Send now” would let a waiting client search for the leader from then on.
     waits = moment.is_free_play and known and known.operation and known.operation.waits
-    names = "wake", "Send now", f"Have {moment.naming.name(client)} send now"
+    names = "wake", "Send now", f"Send {moment.naming.name(client)}'s command now"
     has_button = not (moment.network.is_whiteboard or waits)
     yield offer_of(moment, names, acts.Wake(-client), has_button=has_button)
     if moment.is_free_play:

@@ -38,7 +38,7 @@ _WORDS: dict[type[acts.ServerAction], tuple[str, str, str]] = {
     acts.Damage: ("damage", "Damage", "Damage {}'s disk"),
     acts.Tear: ("tear", "Crash during a write", "Crash {} during a write"),
     acts.FillDisk: ("fill-disk", "Fill", "Fill {}'s disk"),
-    acts.FreeDisk: ("fill-disk", "Free", "Free up {}'s disk"),
+    acts.FreeDisk: ("fill-disk", "Free", "Free up space on {}'s disk"),
     acts.FailWrite: ("fail-write", "Fail a write", "Make {}'s next write fail"),
     acts.FailApply: ("fail-apply", "Fail a command", "Make {}'s next command fail"),
     acts.Backup: ("backup", "Back up", "Back up {}'s disk"),

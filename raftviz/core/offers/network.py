@@ -74,7 +74,7 @@ def link_offers(moment: Moment, first: int, second: int) -> Iterator[Offer]:
             (second, first, False),
         ):
             is_cut = network.is_cut(source, target) and (not both or network.is_cut(target, source))
-            obstacle = "messages already can't get through" if is_cut and kind is acts.Cut else ""
+            obstacle = "those messages are already blocked" if is_cut and kind is acts.Cut else ""
             ends = f"{name(source)} {'↔' if both else '→'} {name(target)}"
             id_ = f"{kind.word}-{'link' if both else 'one-way'}"
             yield offer_of(
@@ -116,7 +116,7 @@ def network_offers(moment: Moment, server: int) -> Iterator[Offer]:
         names = f"cut-{way}", f"Cut links {way} {name}", f"Cut all links {way} {name} (one-way)"
         action = acts.Partition((sources, targets), one_way=True)
         yield offer_of(
-            moment, names, action, "messages already can't get through" if is_cut else ""
+            moment, names, action, "those messages are already blocked" if is_cut else ""
         )
     yield side_offers(moment, server)[1]
     yield heal_offer(moment)

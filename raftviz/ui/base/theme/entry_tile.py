@@ -19,10 +19,10 @@ from raftviz.ui.base.theme.tile_shape import Commitment, corner_of, fill_and_ink
 
 _LONGEST_TEXT, _SMALLEST_PX = 40, 12
 
-NO_OP, REPEAT, _REPEAT_SIGN = "no-op", "repeat", "↺"
+NO_OP, REPEAT, _REPEAT_SIGN = "no-op", "duplicate", "↺"
 
 THREE_LINES = 3.3
-"""The least height of a tile that has the word “repeat” in its own line, as a multiple of the text size."""
+"""The least height of a tile that has the word “duplicate” in its own line, as a multiple of the text size."""
 
 
 class TileLook(msgspec.Struct, frozen=True, gc=False):

@@ -1,6 +1,5 @@
 """The frame of a snapshot, on cards and at the ends of a diagram's lanes."""
 
-from itertools import product
 from typing import NamedTuple
 
 import msgspec
@@ -10,7 +9,7 @@ from raftviz.ui.base.theme.primitives import Drawing, Figure, Stroke, Typeface, 
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import Theme
 
-_TITLES = "snapshot", "snap."
+_TITLE = "snapshot"
 
 _LINE, _LEAST_LINE, _PADDING = 1.3, 1.1, 0.35
 """In text sizes: the usual and the least height of a line, and the room beside a text."""
@@ -43,24 +42,24 @@ def snapshot_frame(box: Box, look: SnapshotLook, theme: Theme, typeface: Typefac
     room = box.grown(-pad, -2)
     most_lines = max(1, int(box.h / (_FRAME_PER_LINE * size)))
     last = f"#{look.index}" + f", {short_terms(f't{look.term}')}" * bool(look.term)
-    tags = {text: typeface.width(text, size) + 2 * pad for text in (f"to {last}", last)}
-    words = {word: typeface.width(word, size) + pad for word in _TITLES}
-    for word, tag in product(_TITLES if look.parts else _TITLES[:1], tags):
-        if (title := words[word]) + tags[tag] > room.w:
+    tags = {text: typeface.width(text, size) + 2 * pad for text in (f"up to {last}", last)}
+    title = typeface.width(_TITLE, size) + pad
+    for tag, wide in tags.items():
+        if title + wide > room.w:
             continue
         first, *others = _lines(room, min(most_lines, 2 if look.parts else 1), size)
-        gap = first._replace(x=first.x + title + pad, w=first.w - title - tags[tag] - 2 * pad)
-        yield typeface.in_box(word, first, size, theme.text, align=-1)
-        place = first._replace(x=first.x + first.w - tags[tag], w=tags[tag])
+        gap = first._replace(x=first.x + title + pad, w=first.w - title - wide - 2 * pad)
+        yield typeface.in_box(_TITLE, first, size, theme.text, align=-1)
+        place = first._replace(x=first.x + first.w - wide, w=wide)
         yield from _tag(tag, place, look, theme, typeface)
         yield from _parts(look, [*others, gap], theme, typeface)
         return
     # In a narrow frame, the last entry matters most, because elections and requests compare it.
     room = box.grown(-2, -2)
-    lines = _lines(room, min(most_lines, 3 if look.parts else 2), size)
-    if lines[1:]:
-        word = next((word for word in words if words[word] - pad <= room.w), _TITLES[-1])
-        yield typeface.in_box(word, lines.pop(0), size, theme.text)
+    has_title = most_lines > 1 and title - pad <= room.w
+    lines = _lines(room, min(most_lines, 1 + has_title + bool(look.parts)), size)
+    if has_title:
+        yield typeface.in_box(_TITLE, lines.pop(0), size, theme.text)
     fitting = (text for text, wide in tags.items() if wide - 2 * pad <= room.w)
     tag = next(fitting, f"#{look.index}")
     place = lines.pop(0).grown(min(0, (typeface.width(tag, size) - room.w) / 2 + pad), 0)

@@ -211,6 +211,6 @@ def verdict_words(operations: Operations, count: int) -> str:
     response = f"the response “{because.result}”" if because.result else "an empty response"
     return (
         f"The responses aren't consistent (not linearizable). {naming.name(because.client)} sent "
-        f"“{command_words(because.text)}” and got {response}, and no order of the operations that fits their "
-        "timing can explain that."
+        f"“{command_words(because.text)}” and got {response}. No order of the operations explains this result "
+        "and also fits their timing."
     )

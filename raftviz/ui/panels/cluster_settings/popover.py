@@ -130,7 +130,8 @@ class SettingsPopover(QFrame):
         self.took, self.leader = ElidedLabel(), text_label()
         self.took.setToolTip("How long each write took to get a response, newest first.")
         self.leader.setToolTip(
-            "How much of the time a leader could reach a majority since your last change."
+            "The current leader, and how much of the time since your last change there was a leader that "
+            "could reach a majority."
         )
         self._results = QFrame()
         self._results.setProperty("block", "plain")

@@ -126,7 +126,7 @@ ROWS = (
         setting="heartbeat_us",
     ),
     SettingRow(
-        "Disk", "How long a disk write takes. If the server crashes before it finishes, the write is lost.",
+        "Disk", "How long a disk write takes. If the server crashes during that time, the write is lost.",
         "servers", acts.SetDisk, lambda values: values.server.disk_us, _durations(1, 1_000, has_zero=True),
         is_range=True, setting="disk_us",
     ),

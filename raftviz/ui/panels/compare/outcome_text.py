@@ -1,4 +1,4 @@
-"""Says in one sentence how two compared runs differ. It tells only what both runs have recorded."""
+"""Says in a sentence or two how two compared runs differ. It tells only what both runs have recorded."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
@@ -167,7 +167,7 @@ def outcome_sentence(
         if harms[0] == harms[1]:
             return f"In both runs, {harms[0]}."
         order = 1 if one.harms else -1
-        return "I" + _each(names[::order], harms[::order])[1:] + "."
+        return f"In {_each(names[::order], harms[::order])}."
     apart = {}
     if original is not None:
         lone = outcomes[original].clients.keys() - outcomes[1 - original].clients.keys()
@@ -192,11 +192,11 @@ def _harmless_sentence(
     if leaders[0] != leaders[1]:
         clauses = [_clauses([leader, *more]) for leader, more in zip(leaders, own, strict=True)]
         return (
-            "I" + _each(names, clauses)[1:] + f". Either way, {_clauses(alike)}" * bool(alike) + "."
+            f"In {_each(names, clauses)}" + f". Either way, {_clauses(alike)}" * bool(alike) + "."
         )
     same = _clauses([leaders[0], *alike])
     if any(own):
-        return f"Either way, {same}, but {_each(names, map(_clauses, own))}."
+        return f"Either way, {same}, but in {_each(names, map(_clauses, own))}."
     if delay := next(_delays(outcomes, names, fork_us), ""):
         return f"Either way, {same}, but {delay}."
     # The requests of the clients that are told apart would decide which run commits more.
@@ -220,7 +220,7 @@ def _clauses(parts: Iterable[str]) -> str:
 
 def _each(names: Sequence[str], clauses: Iterable[str]) -> str:
     pairs = zip(names, clauses, strict=True)
-    return "; ".join(f"in {name}, {clause}" for name, clause in pairs if clause)
+    return ". In ".join(f"{name}, {clause}" for name, clause in pairs if clause)
 
 
 def _grouped(states: Mapping[str, _Predicate | None]) -> list[str]:
@@ -278,8 +278,8 @@ def _replacements(one: RunOutcome, other: RunOutcome, run: str) -> Iterator[str]
     def replaced(noun: str, here: frozenset[int], there: frozenset[int]) -> str:
         new, old = (_listed(map(name, sorted(it))) for it in (here - there, there - here))
         if len(here - there) == len(there - here) == 1:
-            return f"in {run}, it uses {new}'s {noun} instead of {old}'s"
-        return f"in {run}, it uses {noun.replace('y', 'ie')}s from {new} instead of {old}"
+            return f"in {run}, it counts {new}'s {noun} instead of {old}'s"
+        return f"in {run}, it counts {noun.replace('y', 'ie')}s from {new} instead of {old}"
 
     wins = other.since_fork(other.results.wins)
     for win, here in one.since_fork(one.results.wins).items():
@@ -297,7 +297,7 @@ def _commit_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str])
         counts = [len(it.committed) for it in (one, other)]
         if counts[0] == counts[1]:
             return "the runs commit different entries"
-        return f"{names[counts[0] < counts[1]]} has committed more entries"
+        return f"more entries are committed in {names[counts[0] < counts[1]]}"
     return ""
 
 

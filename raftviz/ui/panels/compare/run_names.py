@@ -72,7 +72,7 @@ class RunNames:
         if self.original is None or not self._lacked:
             return f"{total}, so the outcome could have more than one cause."
         name, actions = self.names[self.original], counted(self._lacked, "later action")
-        lacked = f"“{name}” also has {actions}, which could affect the outcome too."
+        lacked = f"“{name}” has {actions} that the other run doesn't, which could also affect the outcome."
         return f"{lacked} {total} in all." if self.cause_count > self._lacked + 1 else lacked
 
 

@@ -14,7 +14,7 @@ from raftviz.system.word_lists import listed
 
 Changes = tuple[str, ...]
 
-OPTION_BROUGHT = "The changed rule has no effect without {title}, so all servers now use it."
+OPTION_BROUGHT = "All servers now use {title} because the changed rule has no effect without it."
 OPTION_IMPOSSIBLE = "The changed rule needs {title}, but this run can't use it because {obstacle}."
 _FIXED_OPTION = "that setting can only be chosen for a new cluster"
 

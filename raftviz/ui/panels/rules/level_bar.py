@@ -42,7 +42,9 @@ class LevelBar(QWidget):
         self._hinted: Action | None = None
         self._search = BackgroundTask(self, controller.clock)
         self.goal, self.text = text_label(bold=True, scale=1.15), text_label()
-        self.hint = small_button("hint", "Hint", self._give_hint, "Show a move that helps break it")
+        self.hint = small_button(
+            "hint", "Hint", self._give_hint, "Show a move that gets you closer to the goal"
+        )
         self.undo = small_button("undo", "Undo", controller.undo, "Undo the last action")
         self.start_over = small_button("start", "Start over", controller.home, "Go to the start")
         self.back = small_button(
@@ -87,7 +89,7 @@ class LevelBar(QWidget):
             f"Our solution takes {counted(level.par, 'move')}. You've made {moves}.",
         )
         if moves > level.par:
-            text += " In ours, one move can reach several servers."
+            text += " In our solution, one move can reach several servers."
         is_solved = standing is Standing.SOLVED
         if is_solved and (harm := visible_harm(moment, violations)):
             goal = f"✓ You broke it: {harm.clause}."

@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 
 _ROWS = ("servers", "safe?", "elections", "commits")
 _MARKS = {Safety.SAFE: "✓", Safety.UNSAFE: "✗", Safety.UNKNOWN: "?"}
-_KEY = "With fixed membership. The last two rows show how many crashes each size tolerates."
+_KEY = "Membership is fixed here. The last two rows show how many crashes each size tolerates."
 
 
 class SizeButton(OptionButton):

@@ -91,9 +91,9 @@ def _future_paragraphs(answers: PositionAnswers, moment: Moment) -> Iterator[str
         first, last = group[0], group[-1]
         told, links = last if last.word == "safe" else first, []
         if first.lost.is_possible:
-            links.append((f"lose:{answers.fates.index(first)}", "Show it getting lost"))
+            links.append((f"lose:{answers.fates.index(first)}", "Show how it can be lost"))
         if can_show_commit(last, moment):
-            links.append((f"commit:{answers.fates.index(last)}", "Show it getting committed"))
+            links.append((f"commit:{answers.fates.index(last)}", "Show how it can be committed"))
         if told.word in ("safe", "doomed"):
             links.append((f"entry:{answers.fates.index(told)}", "Highlight the reason"))
         text = paragraph(answer_text.fate_text(*group), answer_text.commit_text(told, moment))

@@ -101,7 +101,7 @@ class Answers(QWidget):
         )
         self.loss, self.commit = (
             small_button(kind, text, partial(self._show_fate, kind), f"Play moves that {kind} it")
-            for kind, text in (("lose", "Show me"), ("commit", "Show it getting committed"))
+            for kind, text in (("lose", "Show me"), ("commit", "Show how it can be committed"))
         )
         self._tools = FlowRow(self.editor.editing, self.marking, spacing=4)
         self._examples = FlowRow(self.back, self.keep, self.loss, self.commit, spacing=4)

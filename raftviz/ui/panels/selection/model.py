@@ -298,7 +298,7 @@ def _holders_words(moment: Moment, entry: Entry) -> str:
     ]
     words = names(holders) if holders else "no server"
     if unsaved and moment.secrecy.shows_saving:
-        words += f" (not yet on disk on {names(unsaved)})"
+        words += f" (only in memory on {names(unsaved)})"
     return f"{words}, and in a snapshot on {names(covered)}" if covered else words
 
 
@@ -427,7 +427,7 @@ def _server_subtitle(host: Host, role: str) -> Text:
         return host.refuses
     if host.status is Status.CRASHED:
         durable = "durable" not in host.unknown
-        return "crashed, with this on its disk" if durable else "crashed"
+        return "crashed, showing what's on its disk" if durable else "crashed"
     paused = "paused, " if host.status is Status.PAUSED else ""
     role = "role unknown" if "role" in host.unknown else role
     term = say("[ in <term> {term}]", term=host.server.current_term)

@@ -20,7 +20,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 _TITLES = {
     "log": "through the log, like writes",
     "index": "after a majority confirms the leader",
-    "lease": "right away with a lease (needs the clock)",
+    "lease": "right away, using a lease (needs the clock)",
     "local": "right away, from their own state",
 }
 

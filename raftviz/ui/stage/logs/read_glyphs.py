@@ -146,7 +146,7 @@ def _condition(it: ReadCondition, box: Box, size: int, theme: Theme, typeface: T
     )
     yield Figure(sign, round_stroke(theme.good if it.state == "met" else theme.text, 0.14 * size))
     room = box._replace(x=box.x + _SIGN * size, w=box.w - _SIGN * size)
-    for texts, bold in ((it.wordings, it.state != "met"), ((*it.wordings, it.state), False)):
-        if text := first_fitting(texts, size, room.w, typeface, bold=bold):
+    for bold in (it.state != "met", False):
+        if text := first_fitting(it.wordings, size, room.w, typeface, bold=bold):
             yield typeface.in_box(text, room, size, theme.text, bold=bold, align=-1)
             return

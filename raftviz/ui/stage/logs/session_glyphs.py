@@ -32,8 +32,8 @@ _AROUND_TIGHT_CELL, _WIDEST_TIGHT_CELL = 0.4, 6
 _GUTTER, _ARROWHEAD = 1.3, 0.5
 """The room for an arrow on each side of the table, and the length of its head."""
 
-_WORDED_TILE = 4.8
-"""The width from which a tile of two lines has room for the word “repeat”."""
+_WORDED_TILE, _WORDED_HIGH_TILE = 6.3, 4.9
+"""The widths from which a tile of two lines, or of three, has room for the word “duplicate”."""
 
 
 def session_pieces(table: SessionTable, grid: LogGrid, text_room: float) -> Iterator[Piece]:
@@ -91,7 +91,8 @@ def _arrow_piece(row: SessionRow, grid: LogGrid, end: tuple[float, float], left:
             points = [(start, top), (start, y), end]
         else:
             points = [(start, top), (start, top + 3), (knee, top + 3), *points]
-    is_worded = column and (shape.high >= THREE_LINES * size or column.w >= _WORDED_TILE * size)
+    least = _WORDED_HIGH_TILE if shape.high >= THREE_LINES * size else _WORDED_TILE
+    is_worded = column and column.w >= least * size
     label = "" if row.is_expired or (has_tile and is_worded) else f"#{row.repeat}: {REPEAT}"
     begin = points[-2][0] - (text_width(label, size) + size / 2)
     label = label if begin >= left else ""

@@ -106,7 +106,7 @@ def _disk_lines(row: LogRow) -> Iterator[str]:
 def _pointer_lines(row: LogRow) -> Iterator[str]:
     names = {"match_index": "matchIndex", "next_index": "nextIndex"}
     if stored := [f"{names[name]} {index}" for name, index in row.pointers if name in names]:
-        yield f"What the leader, {row.index_owner}, tracks for {row.head.name}: {', '.join(stored)}"
+        yield f"The leader, {row.index_owner}, keeps these values for {row.head.name}: {', '.join(stored)}"
 
 
 def _machine_lines(table: LogsTable, row: LogRow) -> Iterator[str]:

@@ -55,7 +55,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     is_deleted: bool = False
     """Whether the asked server has deleted the entry for which the client waits."""
     names_server: bool = False
-    """Whether even the short statuses name the server: in a partition, or if the client asks no other one."""
+    """Whether even the short status of a wait names the server: in a partition, or if the client asks no other one."""
     has_left: bool = False
     contact: int = 0
     verb: str = "got"
@@ -68,11 +68,10 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def statuses(self) -> tuple[str, ...]:
         """Complete wordings of what the client waits for or got, the longest first."""
-        places = (f"→ {self.asked}",) if self.names_server else ()
         if self.is_rejected:
-            return f"rejected by {self.asked}", *places, "rejected"
+            return f"rejected by {self.asked}", "rejected"
         if self.is_deleted:
-            return f"waiting, but {self.asked} deleted the entry", "entry deleted", *places
+            return f"waiting, but {self.asked} deleted the entry", "entry deleted"
         if self.receipts:
             receipts = ", then ".join(self.receipts)
             clause = f"{self.verb} {receipts}".lstrip()
@@ -84,7 +83,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if not self.asked:
             return ("",)
         waiting = f"waiting on {self.asked}"
-        short = waiting, *places, "waiting"
+        short = waiting, f"→ {self.asked}" if self.names_server else "waiting"
         return short if self.is_passenger else (f"{waiting} for {self.command}", *short)
 
     @property

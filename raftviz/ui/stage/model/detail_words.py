@@ -38,14 +38,15 @@ def member_wordings(moment: Moment, host: Host, cluster: Cluster) -> tuple[str, 
             noun = "learners" if learners[1:] else "learner"
             return f"{voters[0]} · {noun}: {' '.join(learners)}", *voters
         return voters
-    both = f"old {old} · new {new}"
     sizes = f"{len(members.outgoing)} old and {counted(len(members.voters), 'new member')}"
-    return f"members: {both}", both, sizes
+    return f"old members: {old} · new: {new}", f"old: {old} · new: {new}", sizes
 
 
 def applied_wordings(index: int) -> tuple[str, str]:
     """Return up to which index a server has applied its log."""
-    return f"applied up to #{index}" if index else "nothing applied", f"applied #{index}"
+    if not index:
+        return "nothing applied", "none applied"
+    return f"applied up to #{index}", f"applied #{index}"
 
 
 def repeat_wordings(index: int) -> tuple[str, str]:

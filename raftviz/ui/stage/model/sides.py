@@ -34,7 +34,8 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
 
     def with_verdict(self, size: str) -> str:
         """Return a size with the conclusion. Only a number of servers can be its subject."""
-        return (" " if "server" in size else ": ").join(filter(None, (size, self.verdict)))
+        is_subject = size.endswith(("server", "servers"))
+        return (" " if is_subject else ": ").join(filter(None, (size, self.verdict)))
 
     @property
     def named_words(self) -> tuple[str, ...]:
@@ -77,17 +78,15 @@ def side_states(
         count = count_quorum(
             known_cluster(moment, server.id), server, what, agreed=running, members=best.members
         )
-        short = f"{len(count.agreed)} of {len(count.voters)}"
         is_plain = all_vote and (hides_conclusions or not best.members.outgoing)
         if is_plain:
             words = short = counted(len(running), "server")
         elif best.members.outgoing:
             words, short = _joint_words(count, hides_conclusions=hides_conclusions)
         else:
-            words = f"{short} voters"
+            words = short = f"{len(count.agreed)} of {counted(len(count.voters), 'voter')}"
         if has_stopped:
-            short = str(len(running)) if is_plain else short
-            words, short = f"{short if all_vote else words} running", f"{short} running"
+            words, short = f"{words} running", f"{short} up" if is_plain else short
         if not (is_plain or best.members.outgoing) and (owner := _list_owner(cluster, count)):
             words += f" in {moment.naming.name(owner)}'s log"
         hosts = [cluster.hosts[server] for server in running]
@@ -151,4 +150,4 @@ def _joint_words(count: QuorumCount, *, hides_conclusions: bool) -> tuple[str, s
             return f"{words} voters", counted(len(group.agreed), f"{age} voter")
         full.append(words)
     old, new = (len(group.agreed) for group in count.groups)
-    return ", ".join(full), f"{old} old, {new} new"
+    return f"{' and '.join(full)} voters", f"{old} old and {counted(new, 'new voter')}"

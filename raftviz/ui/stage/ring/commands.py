@@ -149,7 +149,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
         acts.Timeout, ("timeout", "Time out now", "Cluster"), "T",
         "Make this server's timer run out now. A follower or candidate starts an election, and a leader sends "
-        "heartbeats. On the whiteboard, a leader copies its log to all servers, unless it's transferring "
+        "heartbeats. On the whiteboard, a leader copies its log to all servers unless it's transferring "
         "leadership.",
         hint="Select a running server first.",
     ),
@@ -195,7 +195,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "requests", "Periodic writes", "Cluster", ("Ctrl+R",),
-        "Start or stop a client that writes every 100 ms. If the state machine is a map and reads skip the "
+        "Start or stop a client that writes every 100 ms. If the state machine is a map and reads bypass the "
         "log, every third command is a read.",
         _toggle_requests, checked=_has_regular_requests,
         acts=(acts.SetRequests,),
@@ -228,7 +228,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.ChangeMembers, ("add-server", "Add a server", "Cluster"), "",
-        "Have the leader add a server. It gets the log first and only then becomes a voter.",
+        "Have the leader add a server. The new server gets the log first and only then becomes a voter.",
         says=None,
     ),
     WindowCommand(
@@ -283,7 +283,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "Y",
-        "Fill this server's disk so it can't write. If the disk is already full, free up space.",
+        "Fill this server's disk so that nothing more can be saved. If the disk is already full, free up space.",
     ),
     action_command(
         acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "W",
@@ -291,7 +291,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.FailApply, ("fail-apply", "Make the next command fail", "Disk"), "Shift+W",
-        "Make the next command this server executes fail. The server then tries again.",
+        "Make the next command fail when this server executes it. The server then tries again.",
     ),
     action_command(
         acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",
@@ -315,12 +315,12 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
 MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "next-message", "Select the next message", _MESSAGE, ("M",),
-        "Select the next message in flight, in the order they were sent.",
+        "Select the next message in flight. Messages are ordered by when they were sent.",
         lambda c: c.controller.select_next_message(),
     ),
     WindowCommand(
         "last-message", "Select the previous message", _MESSAGE, ("Shift+M",),
-        "Select the previous message in flight, in the order they were sent.",
+        "Select the previous message in flight. Messages are ordered by when they were sent.",
         lambda c: c.controller.select_next_message(-1),
     ),
     action_command(
@@ -356,7 +356,7 @@ MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.SendBatch, ("send-batch", "Send the batch", _MESSAGE), "Shift+G",
-        "Have this leader send the commands it has collected to its followers now, without waiting for more.",
+        "Have this leader send its current batch of commands to the followers now, without waiting for more.",
         hint="Select a leader first.",
     ),
 )  # fmt: skip

@@ -171,7 +171,7 @@ def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> 
     sizes = sign.side.size_words, sign.side.short_size_words
     verdict = (sign.side.verdict,) if sign.side.verdict else ()
     lines: list[tuple[str, ...]] = [sizes, verdict]
-    if box.h < 2 * step or not verdict:
+    if box.h < 2 * step or not verdict or typeface.width(sizes[1], size, bold=True) > box.w:
         lines = [(*map(sign.side.with_verdict, sizes), *verdict, *sizes)]
     align = (box.x - area.box.x > size) - (area.box.at(1, 0)[0] - box.x - box.w > size)
     if not area.surrounds(box):

@@ -75,7 +75,7 @@ class RequestField(QFrame):
         self._grid = QGridLayout()
         self._grid.setSpacing(4)
         self.note = text_label(tone="muted")
-        self.retries = CheckBox("Keep retrying to find the leader")
+        self.retries = CheckBox("Search for the leader and retry")
         self.retries.setToolTip(
             "If it doesn't get a result, the client automatically retries each server in turn."
         )

@@ -236,7 +236,7 @@ def band_words(index: TimelineIndex, band: Band) -> Text:
         )
     if band.status in DOWN:
         return say(
-            "{who}: {status_word}{at}. Its disk has <term> {term}.",
+            "{who}: {status_word}{at}. The <term> saved on its disk is {term}.",
             who=who,
             status_word=host.status_word,
             at=at,

@@ -73,14 +73,14 @@ def _tally() -> ClusterPicture:
 
 
 _TEXTS: dict[Shape, str] = {
-    "vote": "vote S2?",
+    "vote": "vote for S2?",
     "granted": "yes",
     "refused": "no",
     "stack": "#4 #5",
     "accepted": "#5",
     "rejected": "rejects",
     "pre_vote": "pre-vote?",
-    "pre_granted": "would",
+    "pre_granted": "would vote",
     "pre_refused": "no",
     "crown": "time out",
     "lens": "read index?",

@@ -31,7 +31,7 @@ _LONGEST_NAMES = 32
 
 _MOST_EARLIER_NAMES = 3
 
-UNCONFIRMED = "not acknowledged"
+UNCONFIRMED = "leadership not confirmed"
 
 _COUNTED = {Kind.WIN: Counted.VOTES, Kind.COMMIT: Counted.COPIES, Kind.ELECTION: Counted.PRE_VOTES}
 
@@ -147,7 +147,7 @@ def _counted_names(count: QuorumCount | None, scope: DiagramScope) -> str:
     if old:
         names = f"old {old[0]} + new {names}"
     elif len(count.voters) != len(scope.end.servers):
-        names += f" of {counted(len(count.voters), 'member')}"
+        names += f" (out of {counted(len(count.voters), 'member')})"
     has_verb = count.what in (Counted.VOTES, Counted.COPIES)
     return names if has_verb else f"{count.what.value}s: {names}"
 

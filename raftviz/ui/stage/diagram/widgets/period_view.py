@@ -19,7 +19,7 @@ _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, 
 _TURNS: dict[int, int] = {_Key.Key_PageDown: 1, _Key.Key_PageUp: -1}
 
 _ZOOM_HINT = native_keys(
-    "To zoom in, drag over a time range. Or select one with Shift+Left and Shift+Right, then press Enter."
+    "To zoom in, drag over a time range, or select one with Shift+Left or Shift+Right and press Enter."
 )
 
 

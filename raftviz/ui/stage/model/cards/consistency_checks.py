@@ -51,7 +51,7 @@ class ConsistencyCheck(msgspec.Struct, frozen=True, gc=False):
             else say("an entry[ from <term> {found}]", found=self.found)
         )
         asked = say(
-            "Consistency check: {leader}'s {index:entry} is[ from <term> {term}]",
+            "Consistency check: {leader} asked about {index:entry}[ from <term> {term}]",
             index=self.index,
             leader=leader,
             term=self.term,

@@ -39,7 +39,7 @@ Lines = tuple[str, ...]
 
 
 class ComparisonPart(NotePart):
-    """A part of the reason for a vote. It has two shorter wordings."""
+    """A part of the reason for a vote. It has one shorter wording."""
 
     __slots__ = ()
 
@@ -94,13 +94,9 @@ def wordings(lines: Lines) -> Iterator[Lines]:
         yield tuple(map(str, lines))
     parts = [line for line in lines if not isinstance(line, ComparisonPart)]
     if len(parts) < len(lines):
-        for at in range(2):
-            yield tuple(
-                [
-                    line.shorter[at] if isinstance(line, ComparisonPart) else str(line)
-                    for line in lines
-                ]
-            )
+        yield tuple(
+            [line.shorter[0] if isinstance(line, ComparisonPart) else str(line) for line in lines]
+        )
         if parts:
             yield tuple(map(str, parts))
     while len(parts) > 1:

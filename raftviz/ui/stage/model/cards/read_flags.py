@@ -145,7 +145,9 @@ def _leadership(
     if count is None:
         if read.index is None:
             return ReadCondition("waiting", ("waiting for a read index", "no read index yet"))
-        return ReadCondition("met", (f"the leader sent read index {read.index}", "got read index"))
+        return ReadCondition(
+            "met", (f"the leader sent read index {read.index}", "has a read index")
+        )
     has_majority = all(2 * len(group.agreed) > len(group.voters) for group in count.groups)
     is_done = is_answered or count.is_reached
     if is_done and not has_majority and len(count.agreed) < 2:
@@ -166,9 +168,7 @@ def _application(state: StageState, server: Server, flag: ReadFlag) -> tuple[Rea
             steps = f"commit {entry}, then apply it", f"commit {entry}", f"commit #{index}"
             return (ReadCondition("waiting", steps),)
         if known_cluster(state.moment, server.id).rules.read_index is not RULES.read_index:
-            return (
-                ReadCondition("skipped", (f"{_SKIPPED}waiting for the no-op", "no-op skipped")),
-            )
+            return (ReadCondition("skipped", (f"{_SKIPPED}waiting for the no-op", "didn't wait")),)
     texts = f"apply up to #{index}", f"apply #{index}"
     if server.last_applied < index and flag.is_answered:
         return (ReadCondition("skipped", (f"{_SKIPPED}applying up to #{index}", "not applied")),)

@@ -157,7 +157,7 @@ def incoming_snapshot(state: StageState, host: Host) -> IncomingSnapshot | None:
 
 
 def _part_words(part: str, index: int) -> NotePart:
-    return NotePart(f"has {part} of snapshot #{index}", f"{part} of #{index}")
+    return NotePart(f"has {part} of snapshot #{index}", "snapshot arriving")
 
 
 def newest_keys(moment: Moment, replica: Replica, applied: int) -> list[str]:

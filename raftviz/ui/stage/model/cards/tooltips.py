@@ -122,7 +122,7 @@ def _commit_words(state: StageState, host: Host, entry: Entry) -> Text:
         if committer or not state.moment.secrecy.shows_known_commits:
             return f"{committer} committed this entry." if committer else "Committed."
         if knowing:
-            return say("Committed, and known to be committed on {knowing}.", knowing=knowing)
+            return say("Committed, and this is known to {knowing}.", knowing=knowing)
         return "Committed, but none of the running servers know that."
     if knowing and state.moment.secrecy.shows_known_commits:
         return say("Not committed, but treated as committed by {knowing}.", knowing=knowing)

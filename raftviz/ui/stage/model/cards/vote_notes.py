@@ -32,7 +32,7 @@ def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
         is_past = is_past or host.server.leader_id != answer.voter.leader_id
         verdict = "✗ ignored" if is_past else "✗ ignores"
     else:
-        verdict = "✗ refused" if is_past else "✗ refuses"
+        verdict = "✗ rejected" if is_past else "✗ rejects"
     # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
     is_taught = moment.secrecy.may_add("commits") and moment.secrecy.may_add("log_checks")
     is_early = answer.is_granted and not is_taught
@@ -146,8 +146,7 @@ def _compared(name: str, what: str, of_candidate: int, of_voter: int) -> Compari
     """Say how the log or a term of the candidate ``name`` compares with the voter's."""
     if of_candidate == of_voter:
         same = "same log length" if what == "log" else f"same {what}"
-        return ComparisonPart(f"{same} ({of_voter})", f"{same} ({of_voter})", same)
+        return ComparisonPart(f"{same} ({of_voter})", same)
     less, more = ("shorter", "longer") if what == "log" else ("lower", "higher")
-    word, numbers = less if of_candidate < of_voter else more, f"({of_candidate} vs. {of_voter})"
-    short = f"{word} {what}"
-    return ComparisonPart(f"{name}'s {what} is {word} {numbers}", f"{short} {numbers}", short)
+    words = f"{name}'s {what} is {less if of_candidate < of_voter else more}"
+    return ComparisonPart(f"{words} ({of_candidate} vs. {of_voter})", words)

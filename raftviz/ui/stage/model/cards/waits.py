@@ -184,7 +184,7 @@ def _transfer_words(state: StageState, leader: Server) -> Iterator[str]:
         target = state.moment.naming.name(transfer.target)
         goal = "start an election" if transfer.is_asked else f"acknowledge #{leader.log.last_index}"
         yield NotePart(
-            f"leadership transfer: waiting for {target} to {goal}", f"handing over to {target}"
+            f"leadership transfer: waiting for {target} to {goal}", f"transferring to {target}"
         )
 
 
