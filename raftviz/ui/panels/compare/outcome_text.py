@@ -219,6 +219,7 @@ def _clauses(parts: Iterable[str]) -> str:
 
 
 def _each(names: Sequence[str], clauses: Iterable[str]) -> str:
+    """Say what happens in each run. The caller supplies the first “in”."""
     pairs = zip(names, clauses, strict=True)
     return ". In ".join(f"{name}, {clause}" for name, clause in pairs if clause)
 
@@ -304,7 +305,8 @@ def _commit_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str])
 def _troubles(one: RunOutcome, other: RunOutcome, names: Sequence[str]) -> str:
     here, there = one.troubles().items(), other.troubles().items()
     own = sorted(here - there), sorted(there - here)
-    return _each(names, (_clauses(_grouped(dict(states))) for states in own))
+    troubles = _each(names, (_clauses(_grouped(dict(states))) for states in own))
+    return troubles and f"in {troubles}"
 
 
 def violation_text(violation: Violation, branch: str, *, is_told: bool) -> Text:
