@@ -44,24 +44,26 @@ from raftviz.system.input_errors import ScriptError
     "--save",
     type=option_types.FILE,
     metavar="RUN.raft",
-    help="Save the moves that produce these logs.",
+    help="Save a run that shows how Raft can produce these logs.",
 )
 @click.option(
     "--json",
     "as_json",
     is_flag=True,
-    help="Print the answers as JSON, where null means unknown.",
+    help="Print the answers as JSON. An unknown answer appears as “null”.",
 )
 @option_types.force_option
 def analyze(
     logs: str, down: tuple[str, ...], max_term: int | None, save: str | None, *, as_json: bool
 ) -> None:
-    """Check what's possible for a set of logs.
+    """Find out what can happen with a given set of Raft logs.
 
-    Find out whether the logs can occur, who can win the next election, and which entries can be lost.
+    This tells you whether Raft can produce these logs, who can win the next election, and which
+    entries can be lost.
 
-    LOGS lists the term of each entry, as in "1,2,4 | 1,2 | -", where "-" is an empty log. You can also give a
-    text file in that format, or a .raft file to analyze its final position.
+    LOGS lists the term of each entry, as in "1,2,4 | 1,2 | -", where a hyphen stands for an empty
+    log. LOGS can also be a text file in that format or a .raft file. For a .raft file, raftviz
+    analyzes the logs at the end of the run.
     """
     source, moment = Path(logs) if path_exists(logs) else logs, None
     inputs = [source] if isinstance(source, Path) else []

@@ -104,8 +104,8 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
 def main(ctx: click.Context) -> None:
     """Learn how the Raft consensus algorithm works, step by step.
 
-    Run raftviz without a command to open the app. To open a scenario, session, recording, lesson, or logs, give
-    the file names instead of a command.
+    Run raftviz without a command to open the app. To open a scenario, session, recording, lesson,
+    or log, type its file name instead of a command. You can list several log files at once.
     """
     if ctx.invoked_subcommand is None:
         open_window(None)
@@ -119,8 +119,8 @@ def main(ctx: click.Context) -> None:
 def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     """Open a file or a new cluster in the app.
 
-    FILES can be a scenario, session, recording, shared page, lesson, class plan, or assignment. For a built-in
-    scenario or lesson, just give its name. Without FILES, you get a new cluster.
+    FILES can be a scenario, session, recording, shared page, lesson, class plan, or assignment. For
+    a built-in scenario or lesson, just type its name. Without FILES, you get a new cluster.
 
     You can also open logs from a real cluster, such as n1.log n2.log n3.log, or a folder or archive of logs.
     Use “-” to read from standard input.
@@ -138,19 +138,19 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     "--seeds",
     type=option_types.IntRange(1),
     default=100,
-    help="How many runs to test, each with a different seed.",
+    help="The number of test runs. Each one uses a different random seed.",
 )
 @click.option(
     "--first",
     type=option_types.IntRange(0),
     default=0,
-    help="The seed for the first run. Later runs count up from there.",
+    help="The random seed for the first run. The seed goes up by 1 for each run after that.",
 )
 @click.option(
     "--events",
     type=option_types.IntRange(1),
     default=10_000,
-    help="How many events to simulate in each run.",
+    help="The number of events to simulate in each run.",
 )
 @option_types.jobs_option
 @option_types.json_option
@@ -158,12 +158,12 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     "--replay",
     metavar="SEED",
     type=option_types.IntRange(0),
-    help="Skip the tests and open the run with this seed in the app.",
+    help="Skip the tests and open the app to show the run that uses this seed.",
 )
 def campaign(
     seeds: int, first: int, events: int, jobs: int, replay: int | None, *, json_wanted: bool
 ) -> None:
-    """Test Raft in many runs with random faults.
+    """Test Raft by running it many times with random faults.
 
     Every run is checked against all of Raft's properties. For each violation, you get a command that opens the
     run in the app.
@@ -210,7 +210,7 @@ def campaign(
     "--only",
     type=option_types.typed_name,
     metavar="NAMES",
-    help=f"Run only these benchmarks, separated by commas. Choose from {listed(BENCHMARKS)}.",
+    help=f"Run only these benchmarks. Separate their names with commas. Choose from {listed(BENCHMARKS)}.",
 )
 def bench(only: str | None, *, json_wanted: bool) -> None:
     """Measure how fast raftviz runs on this computer.
@@ -218,8 +218,9 @@ def bench(only: str | None, *, json_wanted: bool) -> None:
     Some results are ratios: the measured time divided by the time a simple task takes on the same computer. You
     can compare these across computers.
 
-    Two benchmarks run only if you select them with --only. “search” takes 15 minutes. “live” takes two minutes
-    and compares real clusters with the PySyncObj library, which you need to install first.
+    Two benchmarks run only if you select them with --only. The “search” benchmark takes 15 minutes.
+    The “live” benchmark takes two minutes and compares real clusters with the PySyncObj library,
+    which you need to install first.
     """
     chosen = (only or "").split(",")
     names = [name for name in chosen if name] or DEFAULT_BENCHMARKS

@@ -22,18 +22,18 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     "--topics",
     metavar="NAMES",
     default="",
-    help=f"The topics to cover, separated by commas. Choose from {', '.join(exams.EXAM_SUBJECTS)}. The default "
-    f"is {','.join(exams.USUAL_TOPICS)}.",
+    help=f"A comma-separated list of the topics to cover. Choose from {', '.join(exams.EXAM_SUBJECTS)}. The default "
+    f"is “{','.join(exams.USUAL_TOPICS)}”.",
 )
 @click.option(
     "--questions",
     type=IntRange(1, exams.MOST_QUESTIONS),
-    help=f"How many three-part questions to ask. The default is {exams.QUESTIONS}.",
+    help=f"The number of questions. Each question has three parts. The default is {exams.QUESTIONS}.",
 )
 @click.option(
     "--groups",
     type=IntRange(1, MOST_GROUPS),
-    help=f"How many groups get their own version. The default is {exams.GROUPS}.",
+    help=f"The number of student groups. Each group gets its own version of the exam. The default is {exams.GROUPS}.",
 )
 @click.option(
     "--from",
@@ -45,7 +45,7 @@ from raftviz.teaching.exams.question import MOST_GROUPS
     "--replace",
     type=IntRange(1, exams.MOST_QUESTIONS),
     multiple=True,
-    help="The number of a question to replace in the exam given by --from. The other questions stay the same. "
+    help="Replace the question that has this number in the saved exam (see --from). The other questions stay the same. "
     "You can repeat this option.",
 )
 @click.option("--title", help="The exam's heading, such as the course name and date.")
@@ -67,9 +67,9 @@ def exam(
 ) -> None:
     """Create a printable exam and its answer key.
 
-    OUT is the file to create, such as exam.pdf. It has one sheet for each group. All groups get the same kinds
-    of questions, but each group's numbers are chosen at random. If there are three groups or fewer, no two of
-    them have the same three answers to any question.
+    OUT is the file to create, such as exam.pdf. It has one sheet for each group of students. All
+    groups get the same kinds of questions, but each group's numbers are chosen at random. If there
+    are three groups or fewer, no two of them have the same three answers to any question.
 
     The answer key goes in a separate file, such as exam-key.pdf, with explanations and points. A third file,
     such as exam.raftviz-exam, stores the whole exam so you can reprint it. To overwrite a different exam, add

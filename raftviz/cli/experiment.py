@@ -70,7 +70,7 @@ def experiment() -> None:
     "--trials",
     type=IntRange(1, failover.MOST_TRIALS),
     default=failover.TRIALS,
-    help="How many elections to simulate for each timeout range. The Raft paper uses 1,000. When all servers "
+    help="The number of elections to simulate for each timeout range. The Raft paper uses 1,000. When all servers "
     "have the same timeout, elections are very slow, so raftviz simulates only a tenth as many.",
 )
 @click.option(
@@ -78,7 +78,7 @@ def experiment() -> None:
     "ranges",
     metavar="RANGES",
     callback=_read_ranges,
-    help="The election timeout range in ms, such as 150-155. Separate multiple ranges with commas. The "
+    help="The election timeout range in ms, such as “150-155”. Separate multiple ranges with commas. The "
     "default is every range in Figure 16 of the Raft paper.",
 )
 @click.option(
@@ -200,17 +200,17 @@ def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]
     "settings",
     metavar="SETTING=VALUES",
     multiple=True,
-    help="A setting from the “cluster” line and the values to try, such as pipeline=1,2,4,8 or "
-    "latency=10ms,80ms. For a story, the default is its first slider.",
+    help="A setting from the “cluster” line and the values to try, such as “pipeline=1,2,4,8” or "
+    "“latency=10ms,80ms”. For a story, the default is the setting that its first slider controls.",
 )
 @json_option
 @exit_on(UnreadableError)
 def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> None:
     """Run a scenario once for each value of a setting.
 
-    RUN is a scenario, saved run, or story. Give its file, or the name of a built-in scenario or story. For each
-    value, you get the simulated time when the last result reaches a client, plus the number of messages and
-    elections.
+    RUN is a scenario, saved run, or story. It can be a file or the name of a built-in scenario or
+    story. For each value, raftviz prints the simulated time when the last result reaches a client.
+    It also counts the messages and elections.
     """
     from raftviz.core.scenario.tokens import TokenStream, tokenize  # noqa: PLC0415 - slow to import
     from raftviz.tools.experiments import sliders, sweep  # noqa: PLC0415 - slow to import

@@ -33,21 +33,21 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 @click.option(
     "--at",
     metavar="MS",
-    help="The simulated time when the futures start, in milliseconds. The default is the end of the run.",
+    help="The simulated time when the possible futures begin, in milliseconds. The default is the end of the run.",
 )
 @click.option(
     "--runs",
     type=option_types.Integer(),
     metavar="N",
     default=RUNS,
-    help=f"How many futures to simulate, up to {MAX_RUNS:,}. The default is {RUNS}.",
+    help=f"The number of possible futures to simulate, up to {MAX_RUNS:,}. The default is {RUNS}.",
 )
 @click.option(
     "--for",
     "duration",
     metavar="DURATION",
     default="2s",
-    help="How long each future lasts, such as 500ms or 10s. The default is 2s.",
+    help="The length of each simulated future, such as “500ms” or “10s”. The default is “2s”.",
 )
 @click.option(
     "--fresh-timers",
@@ -59,8 +59,8 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
     "--condition",
     default="",
     metavar="TEXT",
-    help="Count the futures where this condition becomes true, such as “leader == S2”. If it's already true, "
-    "count the ones where it's true at the end.",
+    help="A condition, such as “leader == S2”. raftviz counts the simulated futures in which it becomes true. "
+    "If it's true from the start, raftviz counts those in which it's true at the end.",
 )
 @option_types.json_option
 @click.option(
@@ -68,9 +68,9 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
     type=option_types.Integer(),
     metavar="N",
     default=0,
-    help="Change the seed to get different futures from the same past.",
+    help="The random seed. Change it to simulate a different set of possible futures.",
 )
-@click.option("--branch", metavar="NAME", help="Which branch to use, if the run has more than one.")
+@click.option("--branch", metavar="NAME", help="The branch to use, if the run has more than one.")
 @step_option
 @option_types.jobs_option
 @click.option(
@@ -94,11 +94,12 @@ def futures_command(
     fresh_timers: bool,
     json_wanted: bool,
 ) -> None:
-    """Simulate many futures of a run and count the outcomes.
+    """Continue a run many times and count the different outcomes.
 
-    RUN is a scenario, session, shared page, lesson, or class plan. Give its file, or the name of a built-in
-    scenario or lesson. Every future starts from the same past but uses different random numbers. Actions that
-    come after the --at time are left out.
+    RUN is a scenario, session, shared page, lesson, or class plan. It can be a file or the name of
+    a built-in scenario or lesson. A future is one way the run could continue. All futures start at
+    the same point, but each uses different random numbers. Actions that come after the --at time
+    are left out.
 
     The exit code is 0 even if some futures violate a property, and 2 for invalid input.
     """

@@ -61,13 +61,13 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     default=TableForm.SPREADSHEET.value,
     show_default=True,
     help="The program you'll import the table into. Moodle and Canvas get only each student's total. "
-    "moodle-feedback includes only students who have a remark.",
+    "The “moodle-feedback” format includes only students who received a remark.",
 )
 @click.option(
     "--roster",
     type=FILE,
-    help="Your class roster, as a CSV file from Moodle or Canvas. Every student gets a row, and each file "
-    "counts for the student who uploaded it.",
+    help="The list of students in your class, as a CSV file from Moodle or Canvas. Every student gets a row, "
+    "and each homework file is credited to the student who uploaded it.",
 )
 @click.option(
     "--count",
@@ -75,20 +75,21 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([choice.value for choice in FileChoice]),
     default=FileChoice.ALL.value,
     show_default=True,
-    help="Which file to grade when a student hands in more than one. “all” means the best file, plus any work "
-    "that's only in the others.",
+    help="The file to grade when a student hands in more than one. With “all”, raftviz grades the best file, "
+    "plus any work that appears only in the others.",
 )
 @click.option(
     "--run-code",
     is_flag=True,
-    help="Run the Python code students wrote for the exercises. It runs on your computer with limits but no "
-    "sandbox. Without this option, exercises and the totals that include them are left blank.",
+    help="Run the Python code students wrote for the exercises. The code runs on your computer with resource "
+    "limits, but not in a sandbox. Without this option, exercises and the totals that include them are left "
+    "blank.",
 )
 @click.option(
     "--original",
     type=FILE,
-    help="The version your students received, if you've since corrected the assignment in a text editor. This "
-    "version is then recorded in ASSIGNMENT.",
+    help="The version of the assignment that your students received. Use this option if you later corrected "
+    "the assignment in a text editor. raftviz records the original version in ASSIGNMENT.",
 )
 @click.option(
     "--reworded",
@@ -101,7 +102,7 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=(str, str, str),
     multiple=True,
     metavar="TYPED_NAME NAME ID",
-    help="When different names share an ID, give the files handed in under TYPED_NAME to the student with "
+    help="When different names share an ID, credit the files handed in under TYPED_NAME to the student with "
     "this NAME and ID. Your choice is saved next to ASSIGNMENT.",
 )
 @json_option

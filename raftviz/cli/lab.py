@@ -73,7 +73,7 @@ def new(file: Path) -> None:
     "--runs",
     type=option_types.IntRange(1, 10**7),
     default=RUNS,
-    help="How many random runs to try for each rule.",
+    help="The number of random runs to try for each rule.",
 )
 @click.option(
     "--limit",

@@ -118,7 +118,7 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
 @click.option(
     "--seeds",
     type=IntRange(1, 1000),
-    help="How many test runs to do for each lesson. If the lesson has its own seed, the default is 1, and the "
+    help="The number of test runs for each lesson. If the lesson has its own seed, the default is 1, and the "
     f"runs differ only in the simulated student's timing. Otherwise, the default is {SEEDS}, and each run uses "
     "a different seed.",
 )
@@ -147,13 +147,14 @@ def check(
 ) -> None:
     """Check lessons for errors and test their solutions.
 
-    FILES are the lessons, class plans, and assignments to check. You can also give a lesson's name or a folder
-    of such files. Without FILES, this checks the built-in lessons and class plans.
+    FILES are the lessons, class plans, and assignments to check. You can also specify a folder of
+    such files or the name of a lesson. Without FILES, this checks the built-in lessons and class
+    plans.
 
     An assignment is a class plan with points. To create one, choose Home › Teach › Assign homework… in the app.
 
-    The check also tries one extra crash or partition before each question and prints a note for each
-    explanation that no longer fits. Without FILES, it only counts these notes.
+    The check also tries one extra crash or partition before each question. It prints a note for
+    each explanation that no longer matches what happens. Without FILES, it only counts these notes.
 
     It's an error if a lesson points at something that isn't drawn or states a fact that isn't true. You get a
     warning for each step that needs scrolling in a 1280×720 window.
@@ -311,7 +312,7 @@ def _warnings(
 
 @lessons.command()
 @click.argument("file", type=FILE)
-@click.option("--title", default="My lesson", help="The title students will see.")
+@click.option("--title", default="My lesson", help="The lesson title that students will see.")
 @click.option(
     "--challenge",
     is_flag=True,
@@ -339,8 +340,8 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """Create a printable handout.
 
-    LESSON is a lesson, class plan, or assignment. Give its file, or just the name if it's a lesson. OUT is the
-    file to create. Its name must end in .pdf or .html.
+    LESSON is a lesson, class plan, or assignment. Specify the path to the file or, for a lesson,
+    just its name. OUT is the file to create, and its name must end in .pdf or .html.
 
     The handout has the text, tasks, and questions, with space to write answers.
     """
@@ -385,8 +386,9 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
 def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
     """Summarize a class's answers and most common mistakes.
 
-    By default, this covers every student on this computer. If your students used several computers, give the
-    “progress.sqlite” file from each one as FILES. Copies of the same file only count once.
+    By default, this covers every student on this computer. If your students used several computers,
+    list each computer's “progress.sqlite” file in FILES. Copies of the same file are counted only
+    once.
     """
     # Compare the contents, because the same file can have several paths.
     files = tuple({path.read_bytes(): path for path in files}.values())

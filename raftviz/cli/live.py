@@ -75,7 +75,7 @@ class _ClusterCommand(click.Command):
 @click.option(
     "--servers",
     type=IntRange(1, MAX_SERVERS),
-    help="How many servers a new cluster gets.  [default: 3]",
+    help="The number of servers in a new cluster.  [default: 3]",
 )
 @click.option(
     "--options",

@@ -87,7 +87,7 @@ jobs_option = click.option(
     "--jobs",
     type=IntRange(1, 512),
     default=usable_cpus(),
-    help="How many processes to run in parallel.",
+    help="The number of processes to run in parallel.",
 )
 
 

@@ -41,7 +41,10 @@ if TYPE_CHECKING:
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
 
-_SCENARIO_HELP = "The run to show: any file or name the “run” command accepts. Repeat this option for multiple logs."
+_SCENARIO_HELP = (
+    "The run to show: any file or name the “run” command accepts. To show several log files, repeat this "
+    "option for each one."
+)
 
 _FIRST_MS = 2_000
 """If a run has no events yet, a page shows this many simulated ms."""
@@ -81,8 +84,8 @@ _detail_option = click.option(
     default="normal",
     callback=_read_level,
     metavar="LEVEL",
-    help="How much detail to show: basic, normal (the default), or full. You can also add individual details, "
-    "as in normal,disks.",
+    help="The level of detail: “basic”, “normal” (the default), or “full”. You can also add individual "
+    "details, as in “normal,disks”.",
 )
 
 
@@ -90,18 +93,18 @@ _detail_option = click.option(
 @click.argument("out", type=FILE)
 @click.option("--session", "scenario", type=FILE_OR_NAME, multiple=True, help=_SCENARIO_HELP)
 @pattern_option
-@click.option("--lesson", type=FILE_OR_NAME, help="The lesson to show, by name or file name.")
+@click.option("--lesson", type=FILE_OR_NAME, help="The name or file of the lesson to show.")
 @click.option(
     "--step",
     type=IntRange(1),
     default=1,
-    help="The number of the step (in a lesson) or slide (in a class plan) to show.",
+    help="Show the lesson step or class plan slide that has this number.",
 )
 @click.option("--at", "at_ms", type=_TIME_MS, help="The simulated time to show, in milliseconds.")
 @click.option(
     "--theme",
     type=click.Choice(sorted(THEMES)),
-    help="The color theme. The default is light.",
+    help="The color theme. The default is “light”.",
 )
 @click.option("--size", type=_Size(), default="1600x1000", help="The window size in pixels.")
 @click.option(
@@ -207,7 +210,7 @@ class _ExportOptions:
     "--choices-at",
     "choices_ms",
     type=_TIME_MS,
-    help="Let people who open the page crash or isolate any server at this time, in milliseconds.",
+    help="The simulated time, in milliseconds, at which the page lets its readers crash or isolate any server.",
 )
 @click.option(
     "--at",
@@ -218,7 +221,7 @@ class _ExportOptions:
 @click.option(
     "--stops",
     is_flag=True,
-    help="Save each stop in a class plan as a PDF page. Add --step to include just one slide.",
+    help="Save a PDF page for each point where a class plan pauses. Add --step to include just one slide.",
 )
 @click.option("--title", help="The page title. The default is the run's title.")
 @step_option
@@ -238,7 +241,9 @@ class _ExportOptions:
 )
 @_detail_option
 @click.option(
-    "--logs-only", is_flag=True, help="Show only the logs in a picture, without the ring."
+    "--logs-only",
+    is_flag=True,
+    help="Leave the ring of servers out of the picture and show only the logs.",
 )
 @click.option(
     "--diagram",
@@ -252,15 +257,15 @@ def export(
 ) -> None:
     """Save a run as a web page, animation, or picture.
 
-    RUN is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name of a
-    built-in scenario or lesson. You can also give logs from a real cluster.
+    RUN is a scenario, session, recording, shared page, lesson, or class plan. It can be a file or
+    the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
-    OUT is the file to create: a page that plays in any browser (.html), an animation (.gif), or a picture of
-    the ring and logs (.pdf, .svg, or .png).
+    OUT is the file to create: a page that plays in any browser (.html), an animation (.gif), or a
+    picture of the servers and their logs (.pdf, .svg, or .png).
 
-    Unless you use --from or --to, a page contains the whole session, so you can open it in raftviz and
-    continue. For a lesson or class plan, the page has one slide per step. For an assignment with “form: page”,
-    students do their homework right on the page.
+    Unless you use --from or --to, a page contains the whole session, so you can open it in raftviz
+    and continue. For a lesson or class plan, the page has one slide per step. For an assignment
+    with “form: page”, students do their homework in the page itself.
     """
     options = _ExportOptions(_kind_of(out), **chosen)
     if options.diagram:

@@ -61,7 +61,7 @@ if TYPE_CHECKING:
 step_option = click.option(
     "--step",
     type=IntRange(1),
-    help="The number of the step (in a lesson) or slide (in a class plan) to use.",
+    help="Use the lesson step or class plan slide that has this number.",
 )
 
 

@@ -49,8 +49,8 @@ seed_option = click.option(
     type=option_types.variant_name,
     metavar="NAME",
     multiple=True,
-    help="Turn on this bug, or use a condition such as “wins: votes >= 3”. The “variants” command lists all "
-    "the bugs. You can repeat this option.",
+    help="Turn on this bug, or replace a rule with your own condition, as in “wins: votes >= 3”. The "
+    "“variants” command lists all the bugs. You can repeat this option.",
 )
 @option_types.json_option
 @click.option("--trace", type=option_types.FILE, help="Write all events to this text file.")
@@ -70,8 +70,8 @@ def run(
 ) -> None:
     """Run a scenario in the terminal and print the result.
 
-    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name
-    of a built-in scenario or lesson. You can also give logs from a real cluster.
+    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. It can be a file
+    or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     The exit code is 1 if one of Raft's properties was violated or a check in the scenario failed. It's 2 for
     invalid input.
@@ -126,8 +126,8 @@ def trace(
 ) -> None:
     """Save a run's events for other programs to read.
 
-    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. Give its file, or the name
-    of a built-in scenario or lesson. You can also give logs from a real cluster.
+    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. It can be a file
+    or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     OUT is the file to create. Use .jsonl for a recording, which raftviz can also open. Use .shiviz for ShiViz,
     a tool that visualizes logs from distributed systems.

@@ -55,8 +55,7 @@ a violation although no bug is enabled.
     "falls",
     type=option_types.typed_name,
     metavar="NAME",
-    help="Look for violations of this property. The default is the one that the bug from --variant "
-    "usually violates.",
+    help="Look for violations of this property. The default is the property that your chosen bug usually violates.",
 )
 @click.option(
     "--seed",

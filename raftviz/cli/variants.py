@@ -20,7 +20,7 @@ from raftviz.raft.variants.alternatives import ALTERNATIVES
     "--all",
     "lists_all",
     is_flag=True,
-    help="Also list the other named rule changes, some of which are safe.",
+    help="Also list the other built-in rule changes, some of which are safe.",
 )
 @json_option
 def variants(name: str | None, *, lists_all: bool, json_wanted: bool) -> None:

@@ -30,8 +30,8 @@ from raftviz.tools.search.verdict.model import Safety, SizeAnswer, Verdict
     "rules",
     multiple=True,
     metavar='"RULE: CONDITION"',
-    help="Replace a rule with your own condition, as in “wins: votes >= 3”. The rules are up_to_date, wins, "
-    "follows, matches, and commits. You can repeat this option.",
+    help="Replace a rule with your own condition, as in “wins: votes >= 3”. The rules are “up_to_date”, "
+    "“wins”, “follows”, “matches”, and “commits”. You can repeat this option.",
 )
 @click.option(
     "--servers",
@@ -56,12 +56,12 @@ def verdict(
 ) -> None:
     """Find out if Raft is still safe when you change its rules.
 
-    An “unsafe” verdict comes with a short run where something goes wrong, and a “safe” one comes with an
-    argument or a proof. If it's neither, raftviz tells you how far it searched. The verdict also says whether
-    the cluster can get stuck.
+    If the rules are unsafe, raftviz shows you a short example in which something goes wrong. If
+    they're safe, it explains why or gives a proof. If it can't decide, it tells you how far it
+    searched. It also tells you whether the cluster can get stuck.
 
-    The first answer assumes that membership is fixed and reads go through the log. Any further answers tell
-    you which extensions make the rules unsafe, or leave their safety unknown.
+    The first answer assumes that membership is fixed and reads go through the log. Any further
+    answers name the Raft extensions with which the rules are unsafe or not known to be safe.
 
     The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and 0 otherwise.
     """

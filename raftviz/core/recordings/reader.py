@@ -166,7 +166,7 @@ class RecordingReader:
         version = need(data, "version", lambda it: valid.integer(it, 1))
         if version > schema.VERSION:
             message = (
-                f"this recording uses format version {version}, but your raftviz only reads version "
+                f"this recording uses format version {version}, but your copy of raftviz can read only version "
                 f"{schema.VERSION}. Install a newer version of raftviz to open it."
             )
             raise InvalidValue(message, "version")

@@ -210,7 +210,7 @@ def _read_switch(line: TokenStream) -> bool:
 
 def _read_last_index(line: TokenStream) -> int:
     if not line.accept("to"):
-        raise line.error("expected “to” and an entry's index, as in “up to 2”")
+        raise line.error("expected “to” followed by an entry's index, as in “up to 2”")
     return line.count(0, _HIGHEST_RESEED, "an entry's index")
 
 
@@ -236,7 +236,7 @@ def _option_text(option: OptionValue) -> str:
 
 
 def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
-    word = line.take("an option, such as pre_vote")
+    word = line.take("an option, such as “pre_vote”")
     option = word.keyword
     if option not in CHANGEABLE:
         raise line.unknown(f"unknown option “{word.text}”", word, CHANGEABLE)
@@ -246,7 +246,7 @@ def _read_option(line: TokenStream) -> tuple[str, OptionValue]:
     known = ", ".join(values)
     choice = line.take(f"one of: {known}")
     if choice.keyword not in values:
-        message = f"{option} can't be “{choice.text}”. Choose one of: {known}."
+        message = f"“{choice.text}” isn't a valid value for “{option}”. Choose one of: {known}."
         raise line.error(message, choice)
     return option, values[choice.keyword]
 

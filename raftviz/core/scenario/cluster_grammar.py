@@ -194,7 +194,7 @@ def read_settings(
     settings = attrs.evolve(usual, **changes, options=attrs.evolve(usual.options, **options))
     if settings.members > settings.servers:
         raise line.error(
-            f"the cluster only has {counted(settings.servers, 'server')}, so it can't have "
+            f"the cluster has only {counted(settings.servers, 'server')}, so it can't have "
             f"{counted(settings.members, 'member')}",
             first,
         )
@@ -212,7 +212,7 @@ def read_server(
     """
     server = line.server()
     if not isinstance(server, int):
-        raise line.error("expected a server name, such as S3", first)
+        raise line.error("expected a server name, such as “S3”", first)
     line.join_values()
     begun = start.get(server)
     term, vote, log = (begun.current_term, begun.voted_for, begun.log) if begun else (0, 0, Log())
@@ -224,8 +224,8 @@ def read_server(
             log = _read_log(line, value_word, log)
         elif key in ("term", "vote") and begun:
             raise line.error(
-                f"“{key}” is only allowed on the first line for {standard_name(server)}. Later lines can only "
-                "add log entries.",
+                f"“{key}” is allowed only on {standard_name(server)}'s first “server” line. Its other lines "
+                "can only add log entries.",
                 word,
             )
         elif key == "term":
@@ -269,7 +269,7 @@ def _server_number(line: TokenStream, word: Token) -> int:
         return 0
     server = line.target(word)
     if not isinstance(server, int):
-        raise line.error("expected a server name, such as S3", word)
+        raise line.error("expected a server name, such as “S3”", word)
     return server
 
 

@@ -267,7 +267,7 @@ class _Compiler:
             number = int(match[1])
             if not 1 <= number <= self.servers:
                 raise ScriptError(
-                    f"unknown server {node.id}: the cluster only has {counted(self.servers, 'server')}"
+                    f"unknown server {node.id}: the cluster has only {counted(self.servers, 'server')}"
                 )
             return lambda scene: scene.hosts.get(number)
         if node.id == "it" and self.it is not None:
@@ -288,7 +288,7 @@ class _Compiler:
                 f"{assumed.noun} has no field named “{node.attr}”" + did_you_mean(node.attr, fields)
             )
         if type_ != assumed:
-            raise ScriptError(f"“.{node.attr}” needs a server, such as S1 or leader")
+            raise ScriptError(f"“.{node.attr}” must follow a server, such as “S1” or “leader”")
         read = fields[node.attr].read
 
         def attribute(scene: StateView) -> Value:
@@ -316,7 +316,7 @@ class _Compiler:
         arguments = [self.compile(argument) for argument in node.args]
         for argument, type_ in zip(node.args, function.arguments, strict=True):
             if type_ is not None and not type_.accepts(_type_of(argument, self.it)):
-                raise ScriptError(f"“{called}” needs {type_.description}")
+                raise ScriptError(f"“{called}” expects {type_.description}")
         return lambda scene: call(scene, *(argument(scene) for argument in arguments))
 
 

@@ -167,7 +167,10 @@ class ScenarioParser:
         word = line.peek()
         version = line.count(0)
         if version != VERSION:
-            message = f"this file uses format version {version}, but your raftviz only reads version {VERSION}"
+            message = (
+                f"this file uses format version {version}, but your copy of raftviz can read only version "
+                f"{VERSION}"
+            )
             hint = ". Install a newer version of raftviz to open it." if version > VERSION else ""
             raise line.error(message + hint, word)
         self._versioned = True
@@ -208,12 +211,12 @@ class ScenarioParser:
         names = self._draft.names
         for target in act.targets:
             if isinstance(target, str) and target not in (*acts.ROLES, "*", *names):
-                raise line.error(f"no earlier line names a server “{target}”", word)
+                raise line.error(f"no earlier line defines a server named “{target}”", word)
         name = ""
         if line.accept("as"):
             if not isinstance(act, acts.ServerAction):
                 raise line.error(
-                    '“as” must follow an action on a single server, as in “crash leader as "old leader"”',
+                    '“as” must follow an action on a single server, like this: crash leader as "old leader"',
                     word,
                 )
             word = line.peek()

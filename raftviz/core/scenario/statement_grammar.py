@@ -155,7 +155,7 @@ def _cluster(draft: ScenarioDraft, line: TokenStream) -> None:
 def _check_single(known: object, line: TokenStream) -> None:
     if known is not None:
         first = line.words[0]
-        message = f"only one “{first.keyword}” line is allowed, and this is the second"
+        message = f"a file can have only one “{first.keyword}” line"
         raise line.error(message, first)
 
 
@@ -206,12 +206,14 @@ def _look(draft: ScenarioDraft, line: TokenStream) -> None:
     _check_single(draft.look, line)
     branch = line.quoted(_BRANCH_NAME)
     if not line.accept("at"):
-        raise line.error("expected “at” and a time, such as “at 900ms”")
+        raise line.error("expected “at” followed by a time, as in “at 900ms”")
     place, compared = syntax_tree.BranchPosition(branch, read_at(line)), ""
     side = next((side for side in ("left", "right") if line.accept(side)), "")
     if side:
         if not line.accept("of"):
-            raise line.error(f'expected “of” and a branch, such as “{side} of "main"”')
+            raise line.error(
+                f'expected “of” followed by a branch name, like this: {side} of "main"'
+            )
         word = line.peek()
         compared = line.quoted(_BRANCH_NAME)
         if compared == branch:
@@ -245,7 +247,7 @@ def _branch(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
         return syntax_tree.OpenBranch(_new_name(line, "branch", draft.branches), None)
     name = _new_name(line, "branch", draft.branches)
     if not line.accept("from"):
-        raise line.error('expected “from” and a bookmark name, such as “from "start"”')
+        raise line.error('expected “from” followed by a bookmark name, like this: from "start"')
     word = line.peek()
     start = line.quoted("a bookmark or branch name")
     # A new branch can begin at an earlier time than the last action of the previous branch.
@@ -320,7 +322,7 @@ def _at(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     at = read_at(line)
     if at.time_us < draft.last_at_us:
         last = instant_text(draft.last_at_us)
-        message = f"this time is earlier than one above it ({last}). Sort the lines by time."
+        message = f"this time is earlier than the time on a previous line ({last}). Put the lines in order of time."
         raise line.error(message, word)
     draft.last_at_us = at.time_us
     return at
@@ -378,7 +380,7 @@ def _trace(_: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     events = line.count()
     if not line.accept("events"):
         raise line.error(
-            f"expected “events” and a 16-digit hexadecimal fingerprint, such as “events {_EXAMPLE}”"
+            f"expected “events” followed by a 16-digit hexadecimal fingerprint, as in “events {_EXAMPLE}”"
         )
     word = line.take(f"a fingerprint, such as {_EXAMPLE}")
     if not _FINGERPRINT.fullmatch(word.keyword):

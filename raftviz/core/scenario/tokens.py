@@ -238,7 +238,7 @@ class TokenStream:
         number = int(match[1])
         if not 1 <= number <= self.servers:
             raise self.error(
-                f"unknown server S{number}: the cluster only has {counted(self.servers, 'server')}",
+                f"unknown server S{number}: the cluster has only {counted(self.servers, 'server')}",
                 word,
             )
         return number
@@ -379,7 +379,7 @@ class TokenStream:
         """Read the name of a bug, a code that hides this name from students, or a written condition."""
         from raftviz.raft.variants import VARIANTS, variant_named  # noqa: PLC0415 - only scenarios with variants need it
 
-        word = self.take("a variant, such as commit_any_term")
+        word = self.take("a variant, such as “commit_any_term”")
         if hidden := variant_of(word.keyword):
             return hidden
         if word.keyword.endswith(":") and self.peek():
@@ -433,7 +433,7 @@ class TokenStream:
                 sides[-1].append(server)
         if not sides[-1]:
             raise self.error(
-                "expected the servers on each side of the partition, such as “S1 S2 | S3 S4 S5”"
+                "expected a list of servers for each side of the partition, as in “S1 S2 | S3 S4 S5”"
             )
         return tuple(map(tuple, sides)), one_way
 
@@ -450,10 +450,10 @@ class TokenStream:
         """Read the description of a message in flight, such as ``2nd AppendEntries S1 -> S2``."""
         nth = 1
         self.split_links()
-        word = self.take("a message, such as RequestVote")
+        word = self.take("a message type, such as RequestVote")
         if match := re.fullmatch(r"(\d{1,6})(st|nd|rd|th)", word.keyword):
             nth = max(1, int(match[1]))
-            word = self.take("a message, such as RequestVote")
+            word = self.take("a message type, such as RequestVote")
         kind = typed_text.known_word(word.text, MESSAGE_KINDS)
         if kind is None:
             message = f"expected a message type, such as RequestVote, but found “{word.text}”"
@@ -469,7 +469,7 @@ class TokenStream:
 
         A command in quotation marks can contain these words.
         """
-        taken = [self.take("a command, such as x=1")]
+        taken = [self.take("a command, such as “x=1”")]
         while (word := self.peek()) is not None and word.keyword not in COMMAND_ENDS:
             taken.append(word)
             self.at += 1

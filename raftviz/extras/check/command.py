@@ -73,7 +73,7 @@ class _CheckCommand(click.Command):
     "folder",
     metavar="FOLDER",
     type=click.Path(file_okay=False, path_type=Path),
-    help="Save a recording of each finding in this folder.",
+    help="For each problem that raftviz finds, save a recording in this folder.",
 )
 @click.option(
     "--longer",
@@ -82,13 +82,14 @@ class _CheckCommand(click.Command):
     type=_Seconds(0, 86_400),
     default=0,
     show_default=False,
-    help="Spend this much extra time on random conversations, such as 60s or 5min.",
+    help="Spend extra time testing your program with random sequences of messages. DURATION says how long, "
+    "such as “60s” or “5min”.",
 )
 @click.option(
     "--race",
     "detects_races",
     is_flag=True,
-    help="Also run a Go lab under Go's race detector (needs a C compiler).",
+    help="Also test your Go code with Go's race detector. This requires a C compiler.",
 )
 @click.option(
     "--mapping",
@@ -121,8 +122,8 @@ def check(
     raftviz runs your program unchanged in many situations, either as one server or as a whole cluster.
     Only use this command on programs you trust.
 
-    The exit code is 0 if raftviz finds no bugs (notes don't count), 1 if it finds a bug, and 2 if it can't
-    reach a verdict.
+    The exit code is 0 if raftviz finds no bugs (notes don't count), 1 if it finds a bug, and 2 if
+    it can't tell.
     """
     from raftviz.extras.check.check import check as check_target
     from raftviz.extras.check.program import ProgramError
