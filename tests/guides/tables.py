@@ -26,13 +26,13 @@ TABLE = re.compile(r"^(\[//\]: # \(table: (.+)\)\n)\n*(?:\|.*\n)*\n*", re.MULTIL
 HEADINGS = {
     "Actions": "action, effect",
     "Other lines": "line, effect",
-    "Settings with their default values": "setting and default, meaning",
-    "Values of the setting reads": "`reads`, how servers answer",
+    "Settings and their defaults": "setting and default, meaning",
+    "Values for the reads setting": "`reads`, how servers answer",
     "State machines": "`machine`, commands",
     "Names in conditions": "name, value",
-    "Fields of a server in conditions": "field, value",
-    "Fields of a log entry in conditions": "field, value",
-    "Fields of a message in conditions": "field, value",
+    "Server fields in conditions": "field, value",
+    "Log entry fields in conditions": "field, value",
+    "Message fields in conditions": "field, value",
     "Functions in conditions": "function, value",
     "Properties": "property, meaning",
 }
