@@ -198,6 +198,9 @@ REWORDED = (
     ("✗ refuses", "✗ rejects"),
     ("✗ refused", "✗ rejected"),
     ("✗ refused", "✗ voted no"),
+    ("goes back to #{index}", "retries from #{index}"),
+    ("handed over too early", "transferred leadership too early"),
+    ("confirmed too early", "confirmed a request too early"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -22,26 +22,26 @@ ROWS: Rows = {
         fact="{me} received a response to {the_request}.",
     ),
     clients.ASK: "{me} sent {the_request} to {other}.",
-    clients.FOLLOW_HINT: "{me} was told <that> {other} is the <leader>, so it sent {the_request} there.",
+    clients.FOLLOW_HINT: "{me} was told <that> {other} was the <leader> and then sent the request there.",
     clients.WAIT_FOR_LEADER: ReasonWords(
-        "{me} doesn't know of a <leader> yet. It will wait a moment and then try another server.",
-        exception="{me} doesn't know of a <leader>. It will retry when you tell it to.",
+        "{me} doesn't know of a <leader> yet and will try another server in a moment.",
+        exception="{me} doesn't know of a <leader> and won't retry until you say so.",
     ),
     clients.IGNORE_HINT: ReasonWords(
         "The response says {leader} is the <leader>, but {me} already tried {leader} without success. {me} "
         "will wait a moment and then try the next server.",
         exception="The response says {leader} is the <leader>, but {me} already tried {leader} without "
-        "success. {me} will retry when you tell it to.",
+        "success. {me} won't retry until you say so.",
     ),
-    clients.LEADER_LEARNED: "{me} was told <that> {leader} is the <leader>.",
+    clients.LEADER_LEARNED: "{me} was told <that> {leader} was the <leader>.",
     clients.COPY_ARRIVED: ReasonWords(
-        "{other} received a duplicate of {the_request} from {me}. Duplicates have the same serial number, so "
-        "the <servers> only execute the command once.",
-        plain="{other} received a duplicate of {the_request} from {me}.",
+        "{other} received a duplicate of {me}'s request. Duplicates have the same serial number, so the "
+        "<servers> only execute the command once.",
+        plain="{other} received a duplicate of {me}'s request.",
     ),
     clients.RETRY: ReasonWords(
-        "{me} still had no result, so it retried {the_request} on {other}. {effect_of_repetition}.",
-        plain="{me} still had no result, so it retried {the_request} on {other}.",
+        "{me} still had no result and retried by sending the request to {other}. {effect_of_repetition}.",
+        plain="{me} still had no result and retried by sending the request to {other}.",
     ),
     clients.OLD_ANSWER: "{me} already had a response to that request, <so> it ignored the duplicate response.",
     clients.SKIP: "{me} was still waiting for a response, <so> it didn't send a new request.",

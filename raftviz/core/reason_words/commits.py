@@ -41,8 +41,8 @@ ROWS: Rows = {
         cases={"counted": "{copies}, but earlier term"},
     ),
     why.FOLLOWER_COMMITS: ReasonWords(
-        "{me} learned <that> {index:entry} is <committed>. {leader} has committed {up_to}, so {me} can apply "
-        "{these} too.",
+        "{me} learned <that> {index:entry} had been <committed>. {leader} has committed {up_to}, so {me} can "
+        "apply {these} too.",
         plain="{me} marked {index:entry} as <committed> after a request from {leader}.",
         result="can apply up to #{index}",
     ),

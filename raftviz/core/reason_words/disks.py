@@ -14,7 +14,7 @@ ROWS: Rows = {
         "{me} will resend its log to {other}, starting at {index:entry}. {other}'s disk lost data, and "
         "{other} rejected entries it had already acknowledged. That's why {me} no longer counts {other}'s old "
         "copies.",
-        result="goes back to #{index}",
+        result="retries from #{index}",
     ),
     faults.CRASH: ReasonWords(
         "{me} crashed, but its <term>, <vote>, and log are still on disk. It lost everything else, including "

@@ -56,7 +56,7 @@ ROWS: Rows = {
         cases={
             "second_vote": "also voted for {voted_for} in term {term}",
             "check": "{me} hadn't <voted> for anyone else[ in <term> {term}], and {other}'s log was at least "
-            "as up-to-date[: it {their_log}, and {me}'s {my_log}].",
+            "as up-to-date as its own[: {other}'s log {their_log}, and {me}'s {my_log}].",
         },
         forbidden=("exception",),
     ),
@@ -106,9 +106,9 @@ ROWS: Rows = {
         result="refuses",
     ),
     why.COUNT_VOTE: ReasonWords(
-        "{me} has <votes> from {granted} and needs {needed_votes} to win the election[ for <term> {term}].",
-        exception="{me} counted {other}'s <vote> {wrongly}. Raft doesn't allow this. {me} needs {needed_votes} to win.",
-        fact="{me} counted a <vote> from {other}[ in <term> {term}]. It needs {needed_votes} to win.",
+        "{me} has <votes> from {granted}, but it takes {needed_votes} to win the election[ for <term> {term}].",
+        exception="{me} counted {other}'s <vote> {wrongly}. Raft doesn't allow this. It takes {needed_votes} to win.",
+        fact="{me} counted a <vote> from {other}[ in <term> {term}]. It takes {needed_votes} to win.",
         changed_rule="{me} has <votes> from {granted}, but that isn't enough under its changed rule.",
         plain="{me} counted a <vote> from {other}[ in <term> {term}].",
         result="waits for more votes",

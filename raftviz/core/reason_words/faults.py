@@ -44,7 +44,7 @@ ROWS: Rows = {
             "{copies} to <commit>].",
         },
     ),
-    faults.HEAL: "The partition healed, so all running <servers> can reach each other. If there are two "
+    faults.HEAL: "The partition has healed, so all running <servers> can reach each other. If there are two "
     "leaders now, the one with the lower <term> will step down as soon as it sees the higher term.",
     faults.SET_OPTION: ReasonWords(
         "All <servers> now use the new value of the “{option}” option.",

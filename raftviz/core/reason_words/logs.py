@@ -123,10 +123,10 @@ ROWS: Rows = {
         "{other}'s log didn't match, <so> {me} is retrying from {index:entry}. Each time {other} rejects a "
         "request, {me} tries an earlier entry until the two logs match.",
         plain="{other} rejected a request, <so> {me} is retrying from {index:entry}.",
-        result="goes back to #{index}",
+        result="retries from #{index}",
     ),
     why.COUNT_COPY: ReasonWords(
-        "{other} acknowledged <that> it has {up_to}.",
+        "{other} acknowledged <that> it had {up_to}.",
         fact="{other} now has a match index of {index}.",
         result="commits nothing new",
     ),

@@ -124,7 +124,7 @@ implementation running on a simulated network.</p>
 """
 
 _THEMES = (
-    ("system", "Match system", "Switch between light and dark along with your system."),
+    ("system", "Match system", "Use the light or dark theme to match your system."),
     ("light", "Light", "Show dark text on a light background."),
     ("dark", "Dark", "Show light text on a dark background."),
     ("contrast", "High contrast", "Show white text and thick lines on a black background."),
@@ -264,7 +264,8 @@ COMMANDS: tuple[WindowCommand, ...] = (
         show_guides,
     ),
     WindowCommand(
-        "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description of raftviz.",
+        "about", "About raftviz", "Help", ("Shift+F4", "Ctrl+F1"), "Show the version and a short description "
+        "of raftviz.",
         _show_about,
     ),
     WindowCommand.for_panel(PanelId.HISTORY, "View", ("Ctrl+7",), "See what's happened so far, by term or as "
@@ -314,7 +315,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),
-        "Measure how long a cluster has no leader after its leader crashes, and compare different election timeouts.",
+        "Measure how long a cluster takes to replace a crashed leader, and compare different election timeouts.",
     ),
     WindowCommand(
         "export-plots", "Export plots…", "File", ("Shift+F6",),

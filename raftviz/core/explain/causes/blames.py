@@ -149,12 +149,12 @@ _CRASH, _MOVE, _ACTION = "crash", "move", "action"
 
 _NOUNS: dict[type, str] = {
     acts.Partition: "partition",
-    acts.Cut: "link cut",
-    acts.Drop: "message drop",
-    acts.Hold: "message hold",
-    acts.Delay: "message delay",
-    acts.Heal: "network repair",
-    acts.Restore: "link repair",
+    acts.Cut: "“Cut” action",
+    acts.Drop: "“Drop” action",
+    acts.Hold: "“Hold” action",
+    acts.Delay: "“Delay” action",
+    acts.Heal: "“Heal” action",
+    acts.Restore: "“Restore” action",
     acts.Restart: "restart",
     acts.FillDisk: "full disk",
     acts.Wipe: "disk wipe",
@@ -162,7 +162,7 @@ _NOUNS: dict[type, str] = {
 
 
 def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase:
-    """Return actions as a noun phrase, such as “S1's crash at 70 ms” or “your partition from 195 to 465 ms”.
+    """Return actions as a noun phrase, such as “S1's crash at 70 ms” or “the partition you created (195 to 465 ms)”.
 
     Actions of one kind share their noun: “your crashes of S1 at 225 ms and S2 at 263 ms”. If a lesson or a scenario
     performed one of them, “the” replaces “your”.
@@ -173,8 +173,7 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
         end = -1 if noun == _CRASH else end_of(past, action)
         span = _span(past, action, -1 if end in actions else end) if has_times else ""
         details.setdefault((noun, word), []).append((detail, span))
-    owner = "your" if all(map(past.moment.is_by_user, actions)) else "the"
-    phrases = []
+    are_yours, phrases = all(map(past.moment.is_by_user, actions)), []
     for (noun, word), items in details.items():
         if word == " of" and not items[1:]:
             phrases.append(say("{it}'s {noun}{span}", it=items[0][0], noun=noun, span=items[0][1]))
@@ -182,15 +181,16 @@ def action_words(past: RunPast, *actions: int, has_times: bool = True) -> Phrase
         texts = (Phrase((" " if detail else "", detail, span)) for detail, span in items)
         first, *others = [*{str(item): item for item in texts if item}.values()] or [NOTHING_SAID]
         rest = (Phrase((" and" if item is others[-1] else ",", item)) for item in others)
-        subject = f"{owner} {plural(noun) if items[1:] else noun}{word}"
-        phrases.append(Phrase((subject, first, *rest)))
+        yours = "the {} you created" if noun == _NOUNS[acts.Partition] else "your {}"
+        subject = (yours if are_yours else "the {}").format(plural(noun) if items[1:] else noun)
+        phrases.append(Phrase((subject + word, first, *rest)))
     return enumerated(phrases) if phrases else NOTHING_SAID
 
 
 def cause_words(
     past: RunPast, *actions: int, link: str = "because", has_times: bool = True
 ) -> Phrase:
-    """Return “because of your partition at 70 ms”. Crashes get a clause: ``link`` and “you crashed S1 at 70 ms”."""
+    """Return “because of the partition at 70 ms”. Crashes get a clause: ``link`` and “you crashed S1 at 70 ms”."""
     past, crashes = past.present, dict[str, Phrase]()
     are_yours = all(map(past.moment.is_by_user, actions))
     for action in sorted(actions):
@@ -218,7 +218,7 @@ def _noun(past: RunPast, action: int) -> tuple[str, str, Text]:
         if links := sorted(old.cuts ^ new.cuts):
             source, target = map(mention, links[0])
             arrow = "↔" if links[1:] else "→"
-            return noun, "", say("({a} {arrow} {b})", a=source, arrow=arrow, b=target)
+            return noun, "", say("on {a} {arrow} {b}", a=source, arrow=arrow, b=target)
     if isinstance(after, Host) and noun != _MOVE:
         if isinstance(record.before, Host) and record.before.status is not after.status:
             noun = {Status.CRASHED: _CRASH, Status.PAUSED: "pause"}.get(after.status, noun)
@@ -230,4 +230,4 @@ def _span(past: RunPast, action: int, end: int) -> str:
     if not past.when(action) or past.when(end) in ("", past.when(action)):
         return past.when(action)
     start = past.moment.history.times.number(past.record(action).time_us, 0)
-    return f" from {start}{past.when(end, 'to')}"
+    return f" ({start}{past.when(end, 'to')})"

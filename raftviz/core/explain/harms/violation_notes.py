@@ -29,7 +29,7 @@ NOTES = {
     properties.COMMITTED_ENTRIES_KEPT: "lost {entry}",
     properties.WRITE_BEFORE_SENDING: "sent before writing to disk",
     properties.APPLIED_IN_ORDER: "executed out of order",
-    properties.CORRECT_RESPONSES: "confirmed too early",
+    properties.CORRECT_RESPONSES: "confirmed a request too early",
     properties.EXACTLY_ONCE_EXECUTION: "executed a command twice",
     properties.LINEARIZABILITY: "sent a wrong result",
     properties.NO_PANIC: "stopped with an error",
@@ -39,7 +39,7 @@ NOTES = {
     properties.OVERLAPPING_MAJORITIES: "allowed two majorities",
     properties.PRE_VOTE_BEFORE_ELECTION: "had too few pre-votes",
     properties.LEADER_KEEPS_A_MAJORITY: "led without a majority",
-    properties.SUCCESSOR_HAS_ALL_ENTRIES: "handed over too early",
+    properties.SUCCESSOR_HAS_ALL_ENTRIES: "transferred leadership too early",
     properties.CURRENT_READS: "answered a read too early",
     properties.LIVENESS: "isn't making progress",
 }

@@ -45,7 +45,7 @@ def prospect_sentence(move: PlayedMove, election: ShownElection) -> Text:
     elif election.prospect is not Prospect.OPEN and better and by_changed_rule:
         template = "{me} wasn't elected. Under the changed rule, {better} won't <vote> for a server with that log."
     elif election.is_going_on:
-        template = "{me} has {votes}[ in <term> {term}] and needs {needed}."
+        template = "{me} has {votes}[ in <term> {term}], but it takes {needed} to win."
         if late:
             template += " The votes from {late} are" if late[1:] else " {late}'s vote is"
             template += " still in flight."

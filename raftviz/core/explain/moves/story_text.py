@@ -63,7 +63,7 @@ _OF_SERVER: dict[type, str] = {
     acts.Restart: words.WORDINGS[Kind.RESTART].present,
     acts.Compact: words.WORDINGS[Kind.SNAPSHOT].present,
     acts.Timeout: "{me} {times|time} out",
-    acts.Damage: "{me} {suffers|suffer} disk damage",
+    acts.Damage: "a fault corrupts {me}'s disk{s}",
     acts.FailApply: "{me} will fail to apply a command once",
 }
 
@@ -195,7 +195,7 @@ class _StoryTeller:
             return move_title(request, before.state, before.naming)
         template = "a client asks {server} how many seats are booked"
         if passenger := passenger_of(request.command):
-            template = "{who} books with {server}"
+            template = "{who} asks {server} for a seat"
         return say(template, who=passenger, server=self._voice.names(*map(int, request.targets)))
 
     def _message(self, act: acts.MessageAction) -> EventClause:

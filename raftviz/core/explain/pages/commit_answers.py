@@ -344,10 +344,13 @@ def _tell_learning(page: EntryPage, committed: int | None) -> bool:
         return False
     leader = record.event.flight.source
     page.question = page.say("Why did {me} mark {entry} as <committed>?", me=me)
-    template = "{leader} told {me} that {entry} is <committed>."
+    template = "{leader} told {me} that {entry} was <committed>."
     page.add(template, event, record.cause, me=me, leader=leader)
     if committed >= 0:
-        template = "{other} <committed> it{when}, but <followers> only find out from the leader's next message."
+        template = (
+            "{other} <committed> it{when}, but <followers> don't learn of a commit until the leader's next "
+            "message."
+        )
         page.add(template, committed, other=past.record(committed).part, when=past.when(committed))
     page.add_changed_rule(event)
     return True

@@ -107,9 +107,7 @@ def timing_cause(past: RunPast) -> WhyFragment:
             "together"
         )
     elif heartbeat_us >= timeout_us[0] and end >= 0 and past.record(end).has(why.STEP_DOWN):
-        template = (
-            "a <leader> sends a <heartbeat> every {beat}, but <followers> time out after {timeout}"
-        )
+        template = "a <leader> only sends a <heartbeat> every {beat}, but <followers> time out after {timeout}"
     else:
         return UNSAID
     trip, timeout = span_words(trip_us), span_words(timeout_us)

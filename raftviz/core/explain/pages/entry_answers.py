@@ -147,7 +147,8 @@ def _tell_next_attempt(page: EntryPage, leader: Host, fate: Fate) -> None:
         page.add(template, leader=leader.id)
     elif fate is Fate.REFUSED:
         page.add(
-            "{leader} will try earlier and earlier entries until the logs match.", leader=leader.id
+            "{leader} will retry from earlier and earlier entries until the logs match.",
+            leader=leader.id,
         )
     elif is_lost and window.in_flight and (when := next_heartbeat(past, leader)):
         page.add(
@@ -168,7 +169,7 @@ def _tell_repetition(page: EntryPage) -> bool:
     then, leader = past.before(event), past.record(event).part
     page.question = page.say("Why did {leader} send {entry} to {me} again?", me=me, leader=leader)
     page.roll_call = roll_calls.missing_copy_roll_call(then, leader, page.entry.index, me)
-    template = "{leader} had no acknowledgment from {me} <because> {summary}."
+    template = "{leader} hadn't received an acknowledgment from {me} <because> {summary}."
     page.add_summary(template, then, 11, me=me, leader=leader)
     page.add("A <leader> keeps sending entries until the follower acknowledges them.", event)
     return True

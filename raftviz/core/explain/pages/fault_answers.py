@@ -181,7 +181,7 @@ def _route(past: RunPast, messages: Iterable[StoppedMessage], most: int) -> Phra
         common = [end for end in sorted(sources) if all(end in link for link in links)]
         word, ends = ("between", common) if common[1:] else ("to and from", common)
         return Phrase((f" {word} ", mentions(ends))) if common else NOTHING_SAID
-    named = (("from", sources), ("to", targets))
+    named = (("sent by" if len(sources) > 1 else "from", sources), ("to", targets))
     return Phrase(
         tuple(Phrase((f" {word} ", mentions(ends))) for word, ends in named if len(ends) <= most)
     )
@@ -196,12 +196,13 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
     past, messages = fault.past, list(fault.messages)
     act, parts = action_of(past.record(fault.number)), []
     if leader := fault.stopped_leader:
-        verb = "interrupted" if isinstance(act, acts.Pause) else "ended"
-        work = "<leadership>" if past.network_after(fault.number).is_whiteboard else "<heartbeats>"
+        is_whiteboard = past.network_after(fault.number).is_whiteboard
+        verb, work = ("ended", "<leadership>") if is_whiteboard else ("stopped", "<heartbeats>")
+        verb = "interrupted" if isinstance(act, acts.Pause) else verb
         parts.append(past.say("{verb} {me}'s " + work, verb=verb, me=leader.id))
     cuts = _new_cuts(past, fault.number)
     if len(cuts) == 1 and not past.network_after(fault.number).is_cut(*reversed(cuts[0])):
-        parts.append(past.say("affected only one direction"))
+        parts.append(past.say("affected messages in only one direction"))
     if messages:
         amounts, news = enumerated(_amount(*kind) for kind in kinds.items()), NOTHING_SAID
         if not fault.is_complete:
@@ -245,7 +246,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
             and states_rules(past)
             and host.server.commit_index > host.server.log.snapshot_index
         ):
-            template = "{me} kept its log and forgot which entries are <committed>, but they're still committed."
+            template = "{me} kept its log but forgot which entries were <committed>. Those entries are still committed."
             rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
         yield FaultEffect(rank, text, (fault.number,))
     if fault.stopped_host or not (fault.messages and fault.is_complete):
@@ -279,7 +280,7 @@ def _idle_effects(fault: PastFault) -> Iterator[FaultEffect]:
         yield from _response_effects(past, responses[0])
     votes = fault.of_type(raft.RequestVoteResponse, raft.PreVoteResponse)
     if fault.is_single and votes and raft.agreement_of(votes[0].flight.message) is False:
-        template = "The answer was no, so it wouldn't have given {me} a <vote> anyway."
+        template = "The answer was no, so {me} wouldn't have gained a <vote> anyway."
         text = past.say(template, me=votes[0].flight.target)
         yield FaultEffect(EffectRank.REPLACED, text, (votes[0].event,), why.COUNT_VOTE)
 

@@ -95,7 +95,7 @@ def _commit_news(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
         arrival.flight.message
     )
     template = "The next <heartbeat>" if is_next else "Another message"
-    template += " told {me} the same thing: {index:entry} is <committed>."
+    template += " also told {me} that {index:entry} was <committed>."
     return FaultEffect(EffectRank.COPY, past.say(template, me=me, index=index), (learned,))
 
 
@@ -127,7 +127,7 @@ def _commit(
         # A delay is certain only if the commit had to wait for a server whose message was stopped.
         last = past.record(commit).event
         if not (isinstance(last, Delivered) and last.flight.source in ends):
-            template = "{leader} still <committed> {index:entry} using the copies on {names}."
+            template = "{leader} <committed> {index:entry} anyway, using the copies on {names}."
             rank, names = EffectRank.REPLACED, past.moment.naming.mentions(holders)
     elif until < 0:
         template = "{leader} hasn't <committed> {index:entry} yet."
@@ -159,10 +159,7 @@ def _copy(past: RunPast, stopped: StoppedMessage) -> FaultEffect | None:
     elif stored >= 0 or not _still_lacks(past, flight, entry):
         return None
     elif (due_us := _repeats_at(past, stopped, entry)) < NEVER:
-        template = (
-            "{me} is still missing {lacked} <because> {leader} waits for the second <heartbeat> before "
-            "resending{when}."
-        )
+        template = "{me} is still missing {lacked} <because> {leader} won't retry until its second <heartbeat>{when}."
         when = (due_us and f",{past.moment.history.times.when('at', due_us, 0)}") or ""
     else:
         template = "{me} is still missing {lacked}."
@@ -222,7 +219,7 @@ def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
         elif again < 0 and client.operation:
             rank, template = EffectRank.WAITING, "{client} is still waiting for a response."
             if not client.retries:
-                template = "{client} is still waiting and won't retry unless you say so."
+                template = "{client} is still waiting and won't retry until you say so."
         else:
             continue
         text = past.say(template, client=address, when=past.when(again))

@@ -138,7 +138,7 @@ def _one_way(fault: PastFault, then: RunPast, leader: int) -> Iterator[FaultEffe
             if is_calm and leader_heard(then, reset) == leader:
                 heard[server] = reset
     if any(stopped.flight.source in heard for stopped in fault.messages):
-        template = "{leader}'s <heartbeats> still reached {all}, which didn't time out."
+        template = "{leader}'s <heartbeats> still reached {all}, so {all} didn't time out."
         text = then.say(template, leader=leader, all=then.moment.naming.mentions(heard))
         yield FaultEffect(EffectRank.ONE_WAY, text, tuple(heard.values()), why.HEAR_HEARTBEAT)
 
@@ -168,9 +168,7 @@ def _majority(fault: PastFault, event: int, leader: int) -> Iterator[FaultEffect
         options = then.moment.network.current_options(past.moment.history.cluster.options, leader)
         template = "{leader} couldn't hear from a <majority>{also}, but that alone doesn't make a <leader> step down."
         if options.check_quorum:
-            template = (
-                "{leader} couldn't hear from a <majority>{also}, but CheckQuorum hasn't noticed."
-            )
+            template = "{leader} couldn't hear from a <majority>{also}, but CheckQuorum didn't detect that."
         text = past.say(template, leader=leader, also=also)
         events = event, *losses.values()
         yield FaultEffect(EffectRank.STILL_LEADS, text, events, why.STEP_DOWN, others)

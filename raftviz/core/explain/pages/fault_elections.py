@@ -75,8 +75,8 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
         has_run = not is_stopped and first.host.timer_us < NEVER
         if has_run and past.when(first.end) and past.when(first.missed):
             template = (
-                "{me} heard from {leader} again{when}, after {gap} ms of silence, so its {timeout} ms "
-                "<election> <timeout> didn't expire."
+                "{me} heard from {leader} again{when}, after {gap} ms of silence. That was before its "
+                "{timeout} ms <election> <timeout> expired."
             )
         end_us = past.record(first.end).time_us
         text = _say_timer(past, first, template, end_us, past.when(first.end))
@@ -282,7 +282,7 @@ def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | N
         roll_call = election_roll_call(past, me, term)
     won = then.index.facts.last(("Leader", term), then.moment.count)
     if won and won[1] == me:
-        template = "{me} still won <term> {term}{votes}."
+        template = "Even so, {me} won <term> {term}{votes}."
         text = past.say(template, me=me, term=term, votes=_votes(past, won[0]))
         return FaultEffect(EffectRank.REPLACED, text, (won[0],), why.WIN_ELECTION)
     count = roll_call.count if roll_call else None
@@ -293,9 +293,9 @@ def _attempt(past: RunPast, me: int, stopped: StoppedMessage) -> FaultEffect | N
     is_open = then is past and past.last_change("role", me) < stopped.event
     is_open = is_open and not past.host(me).server.leader_id and past.host(me).is_up
     text = past.say(
-        "So far, {me} has {got} in <term> {term} and needs {needed}."
+        "So far, {me} has {got} in <term> {term}, but it takes {needed} to win."
         if is_open
-        else "{me} got only {got} in <term> {term} but needed {needed}.",
+        else "{me} got only {got} in <term> {term} but needed {needed} to win.",
         me=me,
         term=term,
         got=counted(len(count.agreed), count.what.value),

@@ -149,9 +149,7 @@ class RequestCourse:
             named, label = then.host(leader), "redirected to {leader}"
             template = "{client} asked {server}, a <follower>, and was redirected to {leader}."
             if named.status is CRASHED or not isinstance(named.server.role, Leader):
-                template = (
-                    "{server} still thought {leader} was the <leader>, so it sent {client} there."
-                )
+                template = "{server} still thought {leader} was the <leader>, so it redirected {client} there."
         elif isinstance(state.role, Candidate):
             template = "{server} was a <candidate>, so it rejected {client}'s {request} without naming a leader."
         elif has_restarted and then.last_change("role", server) <= start:

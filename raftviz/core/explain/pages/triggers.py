@@ -50,7 +50,10 @@ def _of_message(past: RunPast, flight: Flight, number: int) -> Iterator[WhySente
         yield WhySentence(text, blamed)
     sent = decision_of(past.moment, flight)
     sent = sent if sent >= 0 else past.record(number).cause
-    message = about_message(message_description(flight.message, flight.unknown), flight.id)
+    words = (
+        "a request" if flight.source < 0 else message_description(flight.message, flight.unknown)
+    )
+    message = about_message(words, flight.id)
     text = past.say("Before that, {me} had sent {message}.", me=flight.source, message=message)
     yield WhySentence(text, (sent,) if sent >= 0 else ())
     changes = past.index.facts.backwards(("changed in flight", flight.id), number)

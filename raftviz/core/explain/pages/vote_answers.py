@@ -217,7 +217,7 @@ def _obstacles(past: RunPast, me: int, roll_call: RollCall) -> WhyFragment:
         then, previous = _previous(past, me)
         earlier = sum_up(then, previous, 26) if previous else UNSAID
         if {*earlier.blamed} - {*summary.blamed}:
-            return tell(past, "on its previous try, {earlier}", earlier=earlier)
+            return tell(past, "during its previous attempt, {earlier}", earlier=earlier)
     return summary
 
 

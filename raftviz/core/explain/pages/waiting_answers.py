@@ -79,7 +79,7 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
         have, need = len(count.agreed), count.needed_text
         template = (
-            f"has counted only {have} of the {need} copies it needs to <commit>"
+            f"has counted only {have} of the {need} copies it needs to <commit> the entry"
             if have
             else template
         )
@@ -113,7 +113,10 @@ def _replacement(course: RequestCourse) -> RequestFinding | None:
     winner = past.as_of(win).host(leader).server
     if win < 0 or winner.log.term_at(entry.index) == entry.term:
         return None
-    template = "{leader} won <term> {term} without the {request}, which was then overwritten by {leader}'s entry."
+    template = (
+        "{leader} won <term> {term} without having the {request} in its log, and its own entry then overwrote "
+        "the {request}."
+    )
     text = course.say(template, leader=leader, term=winner.current_term)
     return RequestFinding(text, (deletion, win), rule=why.REPLACE_ENTRIES.rule)
 

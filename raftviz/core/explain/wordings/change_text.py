@@ -317,11 +317,11 @@ class ChangeText:
                 if again
                 else "{me} sent {command} to {server}."
             )
-            asked = "tried again and asked" if again else "asked"
+            asked = "tried again by asking" if again else "asked"
             if passenger:
                 template = "{me} " + asked + " {server} for a seat{whose}."
             if client.waiting:
-                template = "{me} " + asked + " {server} for a session so it could send {command}."
+                template = "{me} " + asked + " {server} for a session in order to send {command}."
             server = self._voice.names(client.operation.asked)
             return self.worded(template, command=command, whose=whose, server=server)
         if change.record.has(SESSION_LOST):

@@ -95,7 +95,7 @@ WORDINGS = {
         "{me} <committed> {entries}", "{me} {commits|commit} {entries}", section="§5.3"
     ),
     Kind.KNOWN_COMMIT: Wording(
-        "{me} learned <that> {entries} {are} <committed>",
+        "{me} learned <that> {entries} had been <committed>",
         "{me} {learns|learn} <that> {entries} {are} <committed>",
         section="§5.3",
     ),
@@ -117,9 +117,7 @@ WORDINGS = {
     Kind.CONFIRMATION: Wording(
         "{other} counted {an acknowledgment|acknowledgments|an acknowledgment} of {entries} from {me}"
     ),
-    Kind.BACK_OFF: Wording(
-        "{other} went back to {index:entry} after {a rejection|rejections|a rejection} from {me}"
-    ),
+    Kind.BACK_OFF: Wording("{other} retried from {index:entry} after {me} rejected the request{s}"),
 }
 
 LABELS = {

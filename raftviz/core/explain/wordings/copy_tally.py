@@ -73,7 +73,9 @@ class CopyTally(msgspec.Struct, frozen=True, gc=False):
                 "and {needs} {needed} new."
             )
         elif copies[0]:
-            template = "{name} has counted {copies} of {index:entry}, and {needs} {needed}."
+            template = (
+                "{name} has counted {copies} of {index:entry}, and {needs} {needed} in total."
+            )
         else:
             template = (
                 "{name} is waiting for the first copy of {index:entry}, and {needs} {needed}."

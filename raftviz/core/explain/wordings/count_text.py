@@ -92,9 +92,9 @@ def voters_words(change: Change, moment: Moment) -> Phrase:
     template = "It got {votes}."
     if concludes(moment) and count.is_reached:
         if count.needs_majority:
-            template = "It got {votes}, which is a <majority>."
+            template = "It got {votes}, which gave it a <majority>."
         elif count.is_plain:
-            template = "It got {votes} and needed {needed}."
+            template = "It got {votes}, and it needed {needed} to win."
     if change.server.id not in count.voters:
         template += " Its own <vote> doesn't count."
     others = sorted({*count.agreed} - {change.server.id})

@@ -28,7 +28,7 @@ def client_retry_sentence(move: PlayedMove) -> Text:
         client.operation.asked if isinstance(client, Client) and client.operation else 0
         for client in clients
     )
-    template = "{me} didn't get a result, so it tried {first}" + (
+    template = "{me} didn't get a result and then tried {first}" + (
         " again." if first == earlier else "."
     )
     if last != first:

@@ -54,9 +54,11 @@ def retry_clause(flight: Flight, moment: Moment) -> EventClause:
         case AppendEntriesRequest(entries=()):
             template = "{sender} sent its next regular <heartbeat> to {me}"
         case AppendEntriesRequest():
-            template = "{sender} had no acknowledgment from {me}, so it sent {entries} again"
+            template = (
+                "{sender} hadn't received an acknowledgment from {me}, so it sent {entries} again"
+            )
         case InstallSnapshotRequest():
-            template = "{sender} had no acknowledgment from {me}, so it sent its snapshot again"
+            template = "{sender} hadn't received an acknowledgment from {me}, so it sent its snapshot again"
         case _:
             template = "{sender} hadn't heard back from {me}, so it sent its <vote> request again"
     return _sent(template, flight, moment)
@@ -72,7 +74,7 @@ def announced_commit(flight: Flight, moment: Moment) -> EventClause | None:
     is_new = matches and request.term >= follower.current_term and index > follower.commit_index
     if not (is_new and moment.secrecy.shows("commits")):
         return None
-    template = "{sender} sent <heartbeats> telling {me} that {index:entry} is <committed>"
+    template = "{sender} sent <heartbeats> telling {me} that {index:entry} was <committed>"
     return _sent(template, flight, moment, index=index)
 
 

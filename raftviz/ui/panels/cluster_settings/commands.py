@@ -43,7 +43,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     _switch(
         "campaign", "Run for election", "Alt+Shift+T",
-        "With this off, a server still votes but never becomes a candidate.",
+        "When this is off, a server still votes but never becomes a candidate.",
     ),
     _switch(
         "pre_vote", "Use PreVote", "Alt+Shift+V",

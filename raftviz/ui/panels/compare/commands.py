@@ -18,8 +18,8 @@ def _can_compare(context: AppContext) -> bool:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "compare", "Compare branches", "Branch", ("=",),
-        "Compare this branch with the most similar one in two diagrams. Choose this command again to close "
-        "them. To compare with a different branch, click “Compare” next to it in History.",
+        "Show two diagrams that compare this branch with the most similar one. Choose this command again to "
+        "close them. To compare with a different branch, click “Compare” next to it in History.",
         lambda c: c.get(CompareController).toggle(), _can_compare, short="Close comparison (Esc)",
         says=lambda c: "Close comparison" if _comparing(c) else "Compare branches",
     ),

@@ -32,12 +32,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "next-branch", "Next branch", "Branch", ("Ctrl+B",),
-        "Switch to the next branch at the same point in time.",
+        "Switch to the next branch, staying at the same point in time.",
         lambda c: c.get(BranchController).look_further(1), _has_several,
     ),
     WindowCommand(
         "last-branch", "Previous branch", "Branch", ("Ctrl+Shift+B",),
-        "Switch to the previous branch at the same point in time.",
+        "Switch to the previous branch, staying at the same point in time.",
         lambda c: c.get(BranchController).look_further(-1), _has_several,
     ),
     WindowCommand(

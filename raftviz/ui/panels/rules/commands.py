@@ -135,13 +135,13 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "rule-next", "Next use of the rule", "View", ("Ctrl+.",),
-        "Go to the next use of the rule you opened, or of the rule a server just used. If there's no next use "
-        "yet, the simulation continues.",
+        "Go to the next time a server uses the rule you opened, or the rule that was just used. If that "
+        "hasn't happened yet, the simulation continues.",
         lambda c: _go_to_use(c, back=False), short="Next use ▶",
     ),
     WindowCommand(
         "rule-last", "Previous use of the rule", "View", ("Alt+.",),
-        "Go back to the previous use of the rule you opened, or of the rule a server just used.",
+        "Go back to the last time a server used the rule you opened, or the rule that was just used.",
         lambda c: _go_to_use(c, back=True), short="◀ Previous use",
     ),
     WindowCommand(

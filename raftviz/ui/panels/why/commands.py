@@ -88,12 +88,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "next-vote", "Select the next vote", "Why", ("O",),
-        "Select the next vote in the current election. If no vote is selected, select the first one.",
+        "Select the next vote in the current election, or the first vote if none is selected yet.",
         lambda c: choose_vote(c.controller, 1),
     ),
     WindowCommand(
         "last-vote", "Select the previous vote", "Why", ("Shift+O",),
-        "Select the previous vote in the current election. If no vote is selected, select the last one.",
+        "Select the previous vote in the current election, or the last vote if none is selected yet.",
         lambda c: choose_vote(c.controller, -1),
     ),
     WindowCommand(

@@ -115,7 +115,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
-        "Send a client write to the leader. If there's more than one, you choose.",
+        "Send a client write to the leader. If there's more than one leader, you choose which one gets it.",
         lambda c: c.get(RequestController).write(),
         short="Write", acts=(acts.Request,),
     ),
@@ -125,8 +125,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "read-from", "Read from a server", "Cluster", (),
-        "Have a client read from the state machine, for example to see how many seats are sold. If no server "
-        "is selected, you choose one.",
+        "Send a client read, for example to see how many seats are sold. If no server is selected, you choose one.",
         lambda c: c.get(RequestController).choose_read(), _may_read,
         says=naming_server("Read from {}", "Read from a server"),
         short="Read", acts=(acts.Request,),
@@ -182,11 +181,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Partition, ("rejoin", "Rejoin the largest side", "Cluster"), "<",
-        "Move this server to the largest of the partition's other sides.",
+        "Move this server out of its group and into the largest other group in the partition.",
     ),
     action_command(
         acts.Partition, ("move-server", "Move to another side…", "Cluster"), ">",
-        "Choose which side of the partition to move this server to.",
+        "Move this server to another side of the partition. You choose the side.",
     ),
     action_command(
         acts.Heal, ("heal", "Heal the network", "Cluster"), "H",
@@ -202,12 +201,12 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Wake, ("ask-again", "Retry…", _MESSAGE), "",
-        "Have this client retry with the leader. In a lesson, you pick the server.",
+        "Resend this client's request to the leader. In a lesson, you pick the server.",
         hint="Select a client first.",
     ),
     action_command(
         acts.Wake, ("wake", "Send the client's command now", _MESSAGE), "J",
-        "Have this client send its next command now. If it's still waiting for a response, it retries its "
+        "Send this client's next command now. If the client is still waiting for a response, it retries its "
         "last command instead.",
         hint="Select a client first.",
     ),
@@ -228,7 +227,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.ChangeMembers, ("add-server", "Add a server", "Cluster"), "",
-        "Have the leader add a server. The new server gets the log first and only then becomes a voter.",
+        "Add a server to the cluster. The new server first copies the leader's log and only then becomes a voter.",
         says=None,
     ),
     WindowCommand(
@@ -238,7 +237,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.ChangeMembers, ("add-member", "Add to the cluster", "Cluster"), "Shift+J",
-        "Add this server to the cluster. It gets the log first and only then becomes a voter.",
+        "Add this server to the cluster. It first copies the leader's log and only then becomes a voter.",
     ),
     action_command(
         acts.ChangeMembers, ("remove-member", "Remove from the cluster", "Cluster"), "Shift+U",
@@ -279,7 +278,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.FinishApply, ("finish-apply", "Apply now", "Disk"), "",
-        "Have this server's slow state machine apply its next committed entries now.",
+        "Apply the next committed entries to this server's slow state machine now.",
     ),
     action_command(
         acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "Y",
@@ -295,7 +294,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",
-        "Flip one bit on this server's disk. It will detect the corruption the next time it starts.",
+        "Flip one bit on this server's disk. The server will detect the corruption the next time it starts.",
     ),
     action_command(
         acts.Backup, ("backup", "Back up the disk", "Disk"), "Alt+Shift+Y",
@@ -356,7 +355,7 @@ MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.SendBatch, ("send-batch", "Send the batch", _MESSAGE), "Shift+G",
-        "Have this leader send its current batch of commands to the followers now, without waiting for more.",
+        "Send this leader's current batch of commands to the followers now, without waiting for more.",
         hint="Select a leader first.",
     ),
 )  # fmt: skip

@@ -95,7 +95,7 @@ class HomeCluster(QWidget):
         act = self.controller.dispatch
         self.crash = option_button("Crash the leader", lambda: act(Crash("leader")))
         self.write = option_button("Write", self._write)
-        self.write.setToolTip("Have a client book a seat.")
+        self.write.setToolTip("Send a client's request for a seat.")
         self.split = option_button("", self._split_or_heal)
         self.restart = option_button("", lambda: act(Restart(self._crashed[0])))
         self.play = text_button("play", "", self._toggle)

@@ -13,7 +13,8 @@ def _toggle_at_start(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "home-page", "Home", "File", (),
-        "Go to the home page for a live cluster, the course, and everything else. You can come back here afterward.",
+        "Go to the home page, where you'll find a live cluster, the course, and everything else. You can come "
+        "back here afterward.",
         lambda c: c.get(HomeController).show(),
     ),
     WindowCommand(

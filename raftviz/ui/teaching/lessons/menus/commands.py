@@ -142,7 +142,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "class-report", "Class report…", "Lessons", ("Ctrl+Alt+I",),
-        "See how many answers students got right and which Raft mistakes are most common.",
+        "See how many questions your students answered correctly and which Raft mistakes are most common.",
         lambda c: c.get(Students).show_report(),
     ),
     WindowCommand(
