@@ -177,7 +177,7 @@ def window_moves(qtbot, person: Person, turns: Iterator[str]) -> Iterator[Move]:
             text = next(iter(leading_buttons(person)))
         if not run_of(person).current.slider_task:  # The page shows prepared pictures instead.
             yield Move(screen, marks, text)
-        if text == "Watch what this causes":
+        if text == "Watch what happens":
             leading_buttons(person)[text].click()
         else:
             press(person, leading_buttons(person)[text])

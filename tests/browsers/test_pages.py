@@ -363,7 +363,7 @@ def test_playback_stops_at_a_violation_and_explains_it(browser, tmp_path):
     assert browser.texts(".violation") == []
     browser.press(*"+" * 12, Keys.SPACE)
     browser.wait_until(lambda: browser.text("#play") == "Play" and browser.time_ms > 400)
-    assert "leads without" in browser.texts(".said")[0]
+    assert "is leading without" in browser.texts(".said")[0]
     assert browser.texts(".violation[open]") == []
     browser.click("button.section")
     assert "Leader Completeness" in browser.text(".violation[open]")

@@ -158,7 +158,7 @@ def test_the_json_output_contains_failed_conditions_with_their_line(scenario: Wr
     assert failure == {
         "line": 4,
         "time_ms": 1.0,
-        "explanation": "the condition “leader” does not hold",
+        "explanation": "the condition “leader” isn't true",
     }
 
 

@@ -113,7 +113,7 @@ def asked_predictions(moment):
     for server, line in notes_of(
         with_candidacies(state, logs_table(state, NO_SUBJECT), answers, 0)
     ):
-        if line.startswith("cannot win"):
+        if line.startswith("can't win"):
             yield Prediction("chance", line, server, AFTER_RESTARTS if "even if" in line else NOW)
 
 

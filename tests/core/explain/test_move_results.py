@@ -171,7 +171,7 @@ def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
     log = session.moment.state.hosts[1].server.log
     changes = tuple(log[index] for index, _ in log.configurations)
     joint, final = (str(distinct_entries_words([entry])) for entry in changes)
-    assert (joint, final) == ("the change of members (#2)", "the change of members (#3)")
+    assert (joint, final) == ("the membership change (#2)", "the membership change (#3)")
 
 
 def test_a_heartbeat_tells_that_it_has_ended_a_candidacy() -> None:

@@ -75,7 +75,7 @@ def test_a_side_omits_crashed_servers_while_conclusions_are_hidden():
 @pytest.mark.parametrize(
     ("moves", "reason"),
     [
-        (f"{WRITTEN}; copy S1 -> S2", "S1 knows of 2 copies of entry 1, and needs 3."),
+        (f"{WRITTEN}; copy S1 -> S2", "S1 has counted 2 copies of entry 1, and needs 3 in total."),
         (f"{WRITTEN}; crash S1", "no running leader has it"),
         (
             f"{FIGURE_8_C}; restart S5; copy S1 -> S4 S5",

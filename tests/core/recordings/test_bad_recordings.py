@@ -97,7 +97,7 @@ def test_more_events_than_the_number_in_the_header_are_reported() -> None:
     assert_error(
         read_error(event(), event(), events=1),
         3,
-        "this is event 2, but the first line says that the recording has only 1 event",
+        "this is event 2, but the first line says the recording only has 1 event",
     )
 
 
@@ -138,8 +138,8 @@ def test_two_events_with_the_same_number_are_reported() -> None:
 
 
 def test_an_unknown_cause_is_reported() -> None:
-    assert_error(read_error(event(), event(cause=5)), 3, "no previous line contains event 5")
-    assert_error(read_error(event(cause=0)), 2, "no previous line contains event 0")
+    assert_error(read_error(event(), event(cause=5)), 3, "no earlier line contains event 5")
+    assert_error(read_error(event(cause=0)), 2, "no earlier line contains event 0")
 
 
 def test_the_delivery_of_an_unknown_message_is_reported() -> None:
@@ -162,7 +162,7 @@ def test_the_second_delivery_of_a_message_is_reported() -> None:
 
 
 def test_two_messages_with_the_same_id_are_reported() -> None:
-    assert_error(read_error(send(), send()), 3, "another message with this id is already in flight")
+    assert_error(read_error(send(), send()), 3, "another message with this ID is already in flight")
 
 
 def test_a_message_that_arrives_before_it_is_sent_is_reported() -> None:
@@ -219,7 +219,7 @@ def test_an_impossible_state_is_reported(fields: JsonObject, words: str) -> None
         ({"kind": "branch", "branch": 1, "parent": 3, "fork": 0}, "unknown branch 3"),
         (
             {"kind": "branch", "branch": 1, "parent": 0, "fork": 9},
-            "no previous line contains event 8",
+            "no earlier line contains event 8",
         ),
         ({"kind": "branch", "branch": 0, "parent": 0, "fork": 0}, "branch 0 cannot have"),
         (event(branch=4), "unknown branch 4"),
@@ -239,7 +239,7 @@ def test_an_invalid_line_is_reported(line: JsonObject, words: str) -> None:
     [
         ({"servers": 0}, "to 51"),
         ({"servers": 52}, "to 51"),
-        ({"servers": ["a", "a"]}, "two servers have the name “a”"),
+        ({"servers": ["a", "a"]}, "two servers are named “a”"),
         ({"servers": ["C1", "S1"]}, "reserved"),
         ({"servers": ["nobody"]}, "reserved"),
         ({"servers": ["a\nb"]}, "U+000A"),
@@ -283,7 +283,7 @@ def test_a_number_with_thousands_of_digits_is_rejected() -> None:
     assert_error(
         read_error(f'{{"kind":"note","part":"S1","time_us":{"9" * 10_000}}}'),
         2,
-        "a number in this line is too large",
+        "a number on this line is too large",
     )
 
 

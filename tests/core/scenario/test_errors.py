@@ -90,7 +90,7 @@ def test_a_false_expectation_is_a_failure_but_the_scenario_continues() -> None:
         )
     )
     assert [failure.line for failure in player.failures] == [3, 4]
-    assert player.failures[0].sentence == "the condition “leader” does not hold"
+    assert player.failures[0].sentence == "the condition “leader” isn't true"
     assert player.failures[1].sentence.endswith("did not hold within 1us")
     assert player.world.time_us == 1_000_001
 

@@ -89,9 +89,9 @@ def test_actions_and_new_branches_are_not_possible_in_a_recording(at_end: bool) 
     session = open_recording(TWO_LEADERS)
     if at_end:
         session.go_to_end()
-    with pytest.raises(ActionError, match="a recording cannot be changed"):
+    with pytest.raises(ActionError, match="you can't change a recording"):
         session.dispatch(act_from_text("crash S1", 3))
-    with pytest.raises(EditError, match="a recording cannot be changed"):
+    with pytest.raises(EditError, match="you can't change a recording"):
         session.open_branch()
 
     assert len(session.history.branches) == 1

@@ -257,8 +257,8 @@ def test_a_server_can_time_out_repeatedly() -> None:
         (["crash S2"], "resume S2", "S2 has already crashed"),
         (["crash S2"], "timeout S2", "S2 has already crashed"),
         (["pause S2"], "timeout S2", "S2 is paused"),
-        (["crash S1"], "crash leader", "the cluster has no leader now"),
-        ([], "pause a candidate", "no server is a candidate now"),
+        (["crash S1"], "crash leader", "the cluster has no leader right now"),
+        ([], "pause a candidate", "there's no candidate right now"),
     ],
 )
 def test_a_server_action_without_an_effect_is_recorded_with_the_reason(

@@ -93,7 +93,7 @@ def test_a_request_for_a_pre_vote_shows_that_there_is_no_leader(report):
 
 def test_one_refusal_has_its_reason_if_no_leader_follows(report):
     text = "a1 [logterm: 4, index: 9, vote: 0] rejected MsgVote from b2 [logterm: 4, index: 7] at term 5"
-    assert "the log of the candidate was older" in report(at(1, text))
+    assert "the candidate's log was behind" in report(at(1, text))
 
 
 @pytest.mark.parametrize(

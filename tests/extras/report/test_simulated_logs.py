@@ -156,7 +156,7 @@ LIES = {
     "cited line does not exist": lambda report: report["elections"][0]["lines"][0].update(line=9_999),
     "statement without lines": lambda report: report["statements"][0].update(lines=[], basis="seen"),
     "text: X has lost data": lambda report: _say(report, f"{_new_leader(report)} has lost data."),
-    "text: term T had no winner": lambda report: _say(report, "The election of term 2 had no winner."),
+    "text: term T had no winner": lambda report: _say(report, "Nobody won the term 2 election."),
 }  # fmt: skip
 
 

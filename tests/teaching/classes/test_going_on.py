@@ -240,7 +240,7 @@ def test_the_oracle_refutes_a_wrong_promise(sentence):
 
 @pytest.mark.parametrize(
     ("members", "words"),
-    [("S2 S3 S4 S5", "removes the voter S1"), ("S1 S2 S3", "begins joint consensus")],
+    [("S2 S3 S4 S5", "removes the voter S1"), ("S1 S2 S3", "starts joint consensus")],
 )
 def test_a_change_of_the_members_is_told_by_its_content(members, words):
     detour = what_if(COMMITTED, f"members {members}")

@@ -50,7 +50,7 @@ def outcome(now: Moment, incident) -> str:
             OLD_READ,
             "has not reached S1. Ann has a ticket for seat 1. Ann still waits for the result of a read.",
         ),
-        (3, LATE_COPY, "has not changed"),
+        (3, LATE_COPY, "didn't change"),
         (3, LATE_SNAPSHOT, "has not changed the log of S3"),
     ],
 )

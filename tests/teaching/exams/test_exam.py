@@ -81,7 +81,7 @@ def solve_figure_2(given: Given) -> object:
         return {"vote": grants, "save": is_changed}[given.decision]
     if given.message == "AppendEntries response":
         assert (term, shown["success"]) == (current, "true")
-        match = dict(given.progress) | {given.sender: shown["last confirmed index"]}
+        match = dict(given.progress) | {given.sender: shown["last matching index"]}
         stored = sorted([len(log), *map(int, match.values())])[(given.servers - 1) // 2]
         is_own = stored and log[stored - 1] == current
         return max(shown["commitIndex"], stored if is_own else 0)
@@ -276,4 +276,4 @@ def test_the_key_of_a_refusal_omits_the_check_of_terms_that_has_passed(topic: st
 def test_the_task_explains_the_field_that_figure_2_lacks(topic: str) -> None:
     (question,) = draw_exam(ExamChoices((topic,), 1, 2, seed=1)).questions
     fields = {name for parts in question.parts for part in parts for name, _ in part.given.fields}
-    assert ("last confirmed index" in fields) == ("last confirmed index" in question.task)
+    assert ("last matching index" in fields) == ("last matching index" in question.task)

@@ -71,7 +71,7 @@ def test_moodle_gets_the_id_number_and_the_total():
 @pytest.mark.parametrize("form", [TableForm.MOODLE, TableForm.CANVAS])
 def test_a_platform_gets_no_empty_total_that_would_delete_a_grade(form):
     assert b"Ada" not in as_csv(book(code=None), form)
-    assert left_out(book(code=None), form) == [("Ada", "an item has no points yet")]
+    assert left_out(book(code=None), form) == [("Ada", "an item doesn't have a score yet")]
 
 
 def test_moodle_gets_no_empty_feedback_that_would_delete_feedback():

@@ -10,10 +10,10 @@ from tests.teaching.homework.graded_class import PLAN, grade
 PAGE = page_html("homework", "Week 1", assignment={"text": PLAN}, data={})
 
 FILES = {
-    "week.html": (PAGE, "the page of an assignment"),
-    "large.html": (PAGE + b" " * MAX_SIZE, "the page of an assignment"),
-    "utf-16.html": (PAGE.decode().encode("utf-16"), "the page of an assignment"),
-    f"renamed{SUFFIX}": (PAGE, "the page of an assignment"),
+    "week.html": (PAGE, "the assignment's web page"),
+    "large.html": (PAGE + b" " * MAX_SIZE, "the assignment's web page"),
+    "utf-16.html": (PAGE.decode().encode("utf-16"), "the assignment's web page"),
+    f"renamed{SUFFIX}": (PAGE, "the assignment's web page"),
     "week.plan.md": (PLAN.encode(), "an assignment or a class plan"),
     "login.html": (b"<!DOCTYPE html><p>Log in", "a web page"),
     "run.raft": (b"raft 1\ncluster 3\n", "a saved run"),

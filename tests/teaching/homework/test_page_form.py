@@ -58,8 +58,8 @@ def test_an_unknown_form_is_refused() -> None:
     [
         ("exercise:may_vote", "runs the student's code"),
         ("lesson:three-split-votes", "is a challenge"),
-        ("lesson:two-leaders", "is a search for a hidden bug"),
-        ("lesson:was-it-luck", "has a measurement"),
+        ("lesson:two-leaders", "is a bug hunt"),
+        ("lesson:was-it-luck", "includes a measurement"),
     ],
 )
 def test_an_item_that_needs_the_window_is_named(link: str, need: str) -> None:

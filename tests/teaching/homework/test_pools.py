@@ -90,7 +90,7 @@ def test_the_example_in_a_handout_is_no_test_of_a_student():
 
 @pytest.mark.parametrize("text", [PLAN, with_pool("AAAA").replace("questions=2", "questions=3", 1)])
 def test_a_link_without_its_own_pool_says_how_to_draw_one(text):
-    with pytest.raises(ScriptError, match="Set homework"):
+    with pytest.raises(ScriptError, match="Assign homework"):
         read_assignment(text.encode())
 
 
@@ -137,7 +137,7 @@ def test_a_new_assignment_contains_each_kind_of_lesson_under_its_own_name(name):
 
 def test_a_final_test_that_can_change_must_be_in_the_file():
     text = f"{HEAD}- 1 point: [A](lesson:{name_of_test(NEW_TESTS[0])})\n"
-    with pytest.raises(ScriptError, match="Set homework"):
+    with pytest.raises(ScriptError, match="Assign homework"):
         read_assignment(text.encode())
     assert assignment(saved(text, text)).items[0].is_embedded
 

@@ -128,7 +128,7 @@ def names(words, entries):
         known |= {f"{what} (#{entry.index})", f"{what} #{entry.index}"}
         known |= {passenger, f"{passenger}'s booking"}
         if entry.configuration:
-            known |= {f"the change of members (#{entry.index})", "a change of the members"}
+            known |= {f"the change of members (#{entry.index})", "a membership change"}
     return {*re.split(", | and ", words.removeprefix("the bookings of "))} <= known
 
 
@@ -743,7 +743,7 @@ def judged_sentences(checker, start, decision, found):
         for sentence in statements_of(text):
             yield (
                 sentence,
-                sentence.removesuffix(", and keep deciding the same way") == deed
+                sentence.removesuffix(" and keep deciding the same way") == deed
                 or is_true(sentence, run),
             )
 

@@ -119,7 +119,7 @@ def test_curve_counts_unfinished_runs_with_the_whole_time() -> None:
 
 def test_headline_says_that_no_leader_lasted() -> None:
     result = run_study(shipped_study("latency"), (8, 0))
-    assert result.headline == "No leader lasted, although 3 terms had one"
+    assert result.headline == "3 terms had a leader, but no leader lasted"
 
 
 def test_timeouts_of_several_candidates_name_their_terms() -> None:

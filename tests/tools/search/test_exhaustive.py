@@ -311,9 +311,9 @@ def test_each_action_of_a_counterexample_is_necessary(name: str) -> None:
 @pytest.mark.parametrize(
     ("bounds", "why"),
     [
-        (Bounds(servers=6), "the number of servers must be from 1 to 5, not 6"),
-        (Bounds(terms=0), "the number of terms must be from 1 to 6, not 0"),
-        (Bounds(crashes=-1), "the number of crashes must be from 0 to 6, not -1"),
+        (Bounds(servers=6), "the number of servers must be between 1 and 5, not 6"),
+        (Bounds(terms=0), "the number of terms must be between 1 and 6, not 0"),
+        (Bounds(crashes=-1), "the number of crashes must be between 0 and 6, not -1"),
         (Bounds(3, 4, 3, 1), "about 3,000,000,000,000 states (about 7 years)"),
     ],
 )
@@ -328,7 +328,7 @@ def test_invalid_and_too_high_bounds_are_rejected_with_a_reason(bounds: Bounds, 
     [
         ("tarms=2", "unknown bound “tarms”. Did you mean “terms”?"),
         ("terms=two", "expected a number after “terms=”, such as “terms=2”"),
-        ("servers=99", "the number of servers must be from 1 to 5, not 99"),
+        ("servers=99", "the number of servers must be between 1 and 5, not 99"),
     ],
 )
 def test_invalid_text_for_bounds_is_rejected_with_a_reason(text: str, why: str) -> None:

@@ -186,7 +186,7 @@ def test_only_a_finished_step_names_next(person, hear, open_lesson):
     assert "To go on" not in hear()
     person.window.lessons.steps.answer(3)
     play(person)
-    assert "To go on, press “Next”." in hear()
+    assert "To continue, press “Next”." in hear()
 
 
 def test_the_cards_call_a_ticket_a_ticket(person, open_lesson):

@@ -52,12 +52,12 @@ OUTCOME_FACTS = {
 """By the condition of a link that plays on, what holds at the end."""
 
 BUG_FACTS = {
-    "half_of_votes_wins": ("does not win", "same term"),
+    "half_of_votes_wins": ("doesn't win", "same term"),
     "term_not_increased": ("moves to term 2", "same term"),
-    "wins: votes >= 2": ("does not win", "same term"),
+    "wins: votes >= 2": ("doesn't win", "same term"),
     "many_votes": ("refuses", "same term"),
     "vote_reset_in_term": ("forgets its vote", "same term"),
-    "leader_stays_in_higher_term": ("stays the leader", "same term"),
+    "leader_stays_in_higher_term": ("stays leader", "same term"),
     "stale_term_accepted": ("deletes Bob", "loses"),
     "stale_response_accepted": ("delayed vote", "same term"),
     "matches: true": ("marks Ann's booking as committed", "loses"),
@@ -93,7 +93,7 @@ BUG_FACTS = {
     "direct_switch": ("joint consensus", "same term"),
     "several_changes_at_once": ("change of members", "same term"),
     "change_without_own_entry": ("change of members", "loses"),
-    "removed_too_early": ("starts no election", "no server wins"),
+    "removed_too_early": ("doesn't start an election", "no server wins"),
 }
 """By the changed rule, words from its stored story: of the deciding move, and of the harm."""
 

@@ -18,7 +18,7 @@ def compare(person: Person) -> None:
 def test_the_view_menu_says_what_esc_does(person: Person) -> None:
     action = person.window.command_actions["leave-mode"]
     for key, leaving in (
-        (".", "Show the window again"),
+        (".", "Bring the screen back"),
         ("Ctrl+L", "Turn off the spotlight"),
         ("F9", "Hide the speaker notes"),
         ("Ctrl+Alt+R", "Stop recording"),

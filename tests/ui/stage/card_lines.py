@@ -13,7 +13,7 @@ _DECISION = re.compile(r"[✓✗]|cannot win|delete")
 
 _NAMES = r"(S\d(?: S\d)*)(?! does not count)"
 _CLAIMS = (
-    ("voters", "not joined"),
+    ("voters", "hasn't joined"),
     ("needs", r"needs (\d old, \d new|\d)"),
     ("index", r"#(\d+)(?::| needs| confirmed| not confirmed| waits for an entry)"),
     ("term", r"(?:waits for an entry of term |needs a t)(\d+)"),
@@ -82,7 +82,7 @@ def _claims(text):
     text = re.sub(r"S(\d)–S(\d)", lambda run: _names(range(int(run[1]), int(run[2]) + 1)), text)
     text = re.sub(rf"\buses {_NAMES} & ", r"old \1 new ", text)
     text = re.sub(r"\buses S", "members: S", text)
-    text = text.replace("knows of no members yet", "not joined")
+    text = text.replace("doesn't know the members yet", "hasn't joined")
     text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
     text = re.sub(r"from the (old|new)(?: list)?", r"\1", text)
     text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
@@ -113,7 +113,7 @@ def _true_lines(row, hosts, moment, ring):
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment, named)
     if not (changes or _log(host).snapshot_index) and host.id not in members.members:
-        voters = "knows of no members yet"
+        voters = "doesn't know the members yet"
     return [voters] * _lists_members(host.id, hosts, moment), counts
 
 

@@ -119,7 +119,7 @@ def test_a_leader_counts_what_new_servers_have_confirmed_and_not_what_they_have(
 def test_a_compacted_entry_is_only_covered_by_a_snapshot():
     found = rows(f"cluster 2; {LED}; compact S1; run 10ms", PickedEntry(1, 1, 1))
     assert found["stored on"] == "S2; covered by a snapshot on S1"
-    assert found["on S1's disk"] == "only covered by a snapshot"
+    assert found["on S1's disk"] == "only as part of a snapshot"
 
 
 def test_the_committed_log_has_the_compacted_entry_and_not_its_rival():

@@ -30,7 +30,7 @@ _WORDS = {
     r"forgets? \w+ vote": "vote",
     r"stays? the leader": "stays leader",
     r"gets a damaged disk": "disk",
-    r"starts no election": "no election",
+    r"doesn't start an election": "no election",
     r"(marks?|learns? that) .* committed|commit up to": "commit",
 }
 VERBS = [*_SYMBOLS, *_FORMS, *_WORDS]

@@ -203,7 +203,9 @@ def test_a_partition_that_ended_before_a_request_is_not_blamed_for_its_copies():
 
 def test_a_doomed_entry_names_the_other_entry_of_its_request():
     past = after("partition S1", "request x=1 to S1", "run 900ms")
-    assert "C1 asked again, and has another entry, #3." in told(ask(past, QuestionKind.DELETION))
+    assert "C1 retried, and the request is now in entry 3." in told(
+        ask(past, QuestionKind.DELETION)
+    )
 
 
 def test_an_unknown_commit_waits_for_the_no_op_of_the_next_leader():

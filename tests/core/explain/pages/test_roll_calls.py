@@ -40,7 +40,7 @@ def summary(past, roll_call, **limits):
         ("loss 100%; timeout S1; run 15ms", Fate.LOST, "at random"),
         ("crash S3; timeout S1; timeout S2; run 25ms", Fate.REFUSED, "because it had already voted for itself"),
         (f"crash S3; timeout S1; run 12ms; duplicate {VOTE}; drop {VOTE}; run 20ms", Fate.COUNTED, "S2 voted for S1"),
-        ("whiteboard on; elect S1 with S3", Fate.NEVER_SENT, "S2: no move delivered the vote request"),
+        ("whiteboard on; elect S1 with S3", Fate.NEVER_SENT, "No move delivered the vote request to S2"),
         ("whiteboard on; elect S1 with S2 but lose response", Fate.LOST, "because of your move"),
     ],
 )  # fmt: skip

@@ -42,7 +42,7 @@ def test_a_search_that_gives_up_says_that_it_does_not_know(monkeypatch):
     monkeypatch.setattr(stopped_messages, "_MOST_READ", 3)
     script = f"{LED}; partition S3; cut S1 -> S3; run 400ms"
     assert pages(script, "What did your cut") == [
-        "Too many messages were lost to tell which of them it stopped."
+        "So many messages were lost that raftviz can't tell which ones this blocked."
     ]
 
 

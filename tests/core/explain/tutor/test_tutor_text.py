@@ -41,7 +41,7 @@ def test_the_run_of_a_learner_fits(name):
         ("slow-network", "468: Action: set the latency to 200–250 ms."),
         ("slow-network", "S1 received a vote from S4. S1 ignored a response from the old term 5"),
         ("outdated-candidate", "refused to vote for S2, because the log of S2 was less up-to-date"),
-        ("outdated-candidate", "Its timer had run for 236 ms."),
+        ("outdated-candidate", "Its timer had been running for 236 ms."),
         ("redirected-to-crash", "last sent to S2. Ann asks again only when I say so."),
         ("lost-booking", "Cem's booking from Cem to S3 was lost in the network."),
     ],

@@ -12,7 +12,7 @@ from raftviz.raft.state_machine import Replica
 @pytest.mark.parametrize(
     ("received", "answered"),
     [([1], [1]), ([1, 1], [1, 1]), ([1, 2], [2]), ([2, 1], [1, 2])],
-    ids=["one request", "repeated request", "next command", "late request"],
+    ids=["one request", "duplicate request", "next command", "late request"],
 )
 def test_each_request_gets_one_response_until_the_client_sends_a_later_command(received, answered):
     host, sent = empty_host(1, Replica()), []

@@ -304,13 +304,17 @@ def test_a_loss_for_all_links_includes_links_with_their_own_latency() -> None:
 @pytest.mark.parametrize(
     ("before", "act", "why"),
     [
-        ([], "heal", "no link is cut"),
-        ([], "restore S1 -> S2", "this link is not cut"),
-        (["cut S2 -> S1"], "restore S1 -> S2", "this link is not cut"),
+        ([], "heal", "no links are cut"),
+        ([], "restore S1 -> S2", "this link isn't cut"),
+        (["cut S2 -> S1"], "restore S1 -> S2", "this link isn't cut"),
         ([], "cut S1 -> S1", "a server has no link to itself"),
         ([], "latency 5ms on S1 <-> S1", "a server has no link to itself"),
-        ([], "partition S1 S2 S3 S4 S5", "all servers would be on the same side of the partition"),
-        ([], "partition leader | S1 S2", "a server cannot be on two sides of a partition"),
+        (
+            [],
+            "partition S1 S2 S3 S4 S5",
+            "that would put every server on the same side of the partition",
+        ),
+        ([], "partition leader | S1 S2", "a server can't be on two sides of a partition"),
     ],
 )
 def test_a_network_action_without_an_effect_is_recorded_with_the_reason(
@@ -327,16 +331,16 @@ def test_a_network_action_without_an_effect_is_recorded_with_the_reason(
 @pytest.mark.parametrize(
     ("act", "words"),
     [
-        (Crash(6), "there is no server S6: the cluster has 5 servers"),
+        (Crash(6), "there's no S6 in this cluster of 5 servers"),
         (Crash(0), "there is no server none"),
         (Crash(-1), "there is no server C1"),
-        (Crash("the king"), "no server has the name “the king”"),
+        (Crash("the king"), "there's no server named “the king”"),
         (Cut(1, 9), "there is no server S9"),
         (Partition(((1, 2), (7,))), "there is no server S7"),
         (Request("x=1", 8), "there is no server S8"),
         (SetLoss(0.5, (1, 6)), "there is no server S6"),
         (Drop(MessageSelector("message", 6, 1)), "there is no server S6"),
-        (Drop(MessageSelector("message", "the king", 1)), "no server has the name “the king”"),
+        (Drop(MessageSelector("message", "the king", 1)), "there's no server named “the king”"),
     ],
 )
 def test_an_action_on_an_unknown_server_is_an_error_and_is_not_recorded(

@@ -106,7 +106,7 @@ def test_mixed_groups_have_no_common_state(tmp_path, texts):
 def test_a_victory_in_one_of_the_groups_is_told(tmp_path):
     lines = at(1, "2 became leader at term 8"), at(2, "2 became leader at term 3")
     told = LogReport(account_of(tmp_path, "etcd", *lines)).sentences()
-    assert told[0].text == "Server 2 became the leader of term 8 in one of the groups or runs."
+    assert told[0].text == "Server 2 became leader of term 8 in one of the groups or runs."
 
 
 @pytest.mark.parametrize("form", ["group={}", "[shard {}]", "region_id: {}"])

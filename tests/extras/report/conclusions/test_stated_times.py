@@ -37,7 +37,7 @@ def test_a_series_of_elections_includes_the_last_term_that_began(report):
     vote = "raft: a1 [logterm: 1, index: 2, vote: 0] voted for b2 [logterm: 1, index: 2] at term"
     votes = (rough(term, f"{vote} {term}") for term in (5, 6, 7))
     text = report("etcd", *votes, rough(8, "raft: a1 became follower at term 8"))
-    assert "At least 3 more elections followed, from term 6 to term 8" in text
+    assert "At least 3 more elections followed (terms 6 to 8)" in text
 
 
 def candidate(second, term):

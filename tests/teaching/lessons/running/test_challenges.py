@@ -175,7 +175,7 @@ class TestLessonChecker:
 
     def test_the_lesson_checker_reports_a_goal_that_needs_no_action(self) -> None:
         body = BODY.replace("crashed(S1) and crashed(S2)", "any_leader and time > 2000")
-        assert faults(body=body) == ["the goal is reached without any action of the student"]
+        assert faults(body=body) == ["the goal is reached even if the student does nothing"]
 
 
 class TestSolutions:

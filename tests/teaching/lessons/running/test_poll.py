@@ -19,7 +19,7 @@ def test_a_poll_with_a_tie_or_without_votes_has_no_most_common_answer() -> None:
 def test_the_text_of_a_poll_contains_the_number_of_correct_answers() -> None:
     assert Poll((4, 12)).words(0) == "4 of 16 students chose the correct answer."
     assert Poll((4, 12)).words(None) == "16 students answered."
-    assert Poll((0, 0)).words(0) == "No student has answered."
+    assert Poll((0, 0)).words(0) == "No one answered."
 
 
 def test_the_text_of_a_repeated_poll_contains_both_results() -> None:

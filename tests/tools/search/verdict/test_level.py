@@ -30,7 +30,7 @@ def test_the_goal_is_the_harm_of_the_story():
     two_leaders = unsafe("half_of_votes_wins", "elect S1 with S2; elect S3 with S4", servers=4)
     assert [Level(verdict.story).goal for verdict in (unsafe(), two_leaders)] == [
         "Make a passenger lose a ticket.",
-        "Make two servers lead the same term.",
+        "Get two leaders in the same term.",
     ]
 
 

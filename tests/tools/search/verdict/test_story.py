@@ -57,7 +57,7 @@ def test_only_the_first_move_in_which_raft_decides_otherwise_is_marked() -> None
 def test_the_ending_names_the_passenger_and_the_reason_names_the_property() -> None:
     told = harm_story(LONGER_LOG, script_of(OLD_LOG_WINS))
     assert told.ending == "Bob loses his seat"
-    assert "ended in an older term" in told.reason
+    assert "ended in an earlier term" in told.reason
     assert "Leader Completeness" in told.reason
 
 
@@ -102,7 +102,7 @@ def test_harm_after_a_wiped_disk_does_not_count() -> None:
     ("change", "ending"),
     [
         ("no_sessions", "Ann gets two seats"),
-        ("read_unconfirmed", "a client reads an old value"),
+        ("read_unconfirmed", "a client reads a stale value"),
         ("several_changes_at_once", "S1 and S2 lead the same term"),
         ("caller_supplies_term", "servers apply different commands at index 1"),
         ("apply_error_skips", "Ann and Bob get the same seat"),

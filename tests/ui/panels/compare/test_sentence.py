@@ -138,9 +138,9 @@ def faults(sentence, beside):
         if lone := re.search(r"([^.]*) asks? only in “([AB])”", part):
             here, there = both if lone[2] == "A" else both[::-1]
             found += sorted({*re.findall(NAME, lone[1])} - (here.asked - there.asked))
-        if "no server leads" in part and any(run.leaders for run in runs):
+        if "there's no leader" in part and any(run.leaders for run in runs):
             found.append(part)
-        if later := re.search(r"(\w+) gets the ticket (\d+) ms later", part):
+        if later := re.search(r"\(\\w\+\) gets a ticket \(\\d\+\) ms later", part):
             times = [run.tickets[later[1]][0] for run in both]
             gap_us = 2 * runs[0].tickets[later[1]][0] - sum(times)
             if abs(gap_us - ms(int(later[2]))) > ms(1):

@@ -40,7 +40,7 @@ def test_a_level_begins_on_an_empty_whiteboard_with_its_goal(person, game):
         ("no_log_check",),
     )
     assert game.bar.goal.text() == "Make a passenger lose a ticket."
-    assert game.bar.text.text() == "We needed 5 moves. You have made 0."
+    assert game.bar.text.text() == "Our solution takes 5 moves. You've made 0."
 
 
 def test_a_level_does_not_replace_an_unsaved_run_without_a_copy(person):
@@ -62,7 +62,7 @@ def test_harm_solves_the_level_and_gets_a_tick(person, game):
     game.bar.hint.setFocus()
     follow_hints(person, game, 1)
     assert game.bar.back.hasFocus()
-    assert game.bar.text.text().startswith("We needed 5 moves. You have made 5.")
+    assert game.bar.text.text().startswith("Our solution takes 5 moves. You've made 5.")
     assert game.bar.goal.text() == "✓ You broke it: Ann loses her seat."
     assert RuleGame(person.window.context).is_solved(["no_log_check"])
 

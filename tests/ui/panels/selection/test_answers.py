@@ -39,13 +39,13 @@ def notes(person):
 
 
 def test_each_row_of_pasted_logs_says_whether_it_can_win(person):
-    assert notes(person) == ["can win with S2", "cannot win", "can win with S1 S2"]
+    assert notes(person) == ["can win with S2", "can't win", "can win with S1 S2"]
 
 
 def test_the_answers_follow_a_move(person, qtbot):
     click(person, "S2 crashes")
     qtbot.waitUntil(lambda: panel(person).found is not None)
-    assert notes(person) == ["cannot win", "cannot win even if it restarts", "can win with S1"]
+    assert notes(person) == ["can't win", "can't win even if it restarts", "can win with S1"]
 
 
 def test_a_search_that_needs_several_slices_shows_its_answers_later(person, qtbot, monkeypatch):
@@ -79,7 +79,7 @@ def test_the_marks_can_be_taken_off_the_rows(person):
 
 def test_a_cannot_shows_who_refuses(person):
     panel(person).follow_link("server:2")
-    assert notes(person) == ["✗ would refuse", "cannot win", "✗ would refuse"]
+    assert notes(person) == ["✗ would vote no", "can't win", "✗ would vote no"]
 
 
 @pytest.mark.long
@@ -95,7 +95,7 @@ def test_show_me_plays_to_its_end_and_leads_back(person, link, end):
 
 def test_a_click_on_a_tile_takes_its_term(person):
     panel(person).editor.editing.click()
-    click(person, "Type the term of entry 2 of S2, or nothing to remove the entry")
+    click(person, "Type the term of S2's entry 2, or leave it blank to remove the entry")
     QTest.keyClicks(person.window.focusWidget(), "3")
     QTest.keyClick(person.window.focusWidget(), Qt.Key.Key_Return)
     assert logs(person.session) == "12 13 13"
@@ -103,7 +103,7 @@ def test_a_click_on_a_tile_takes_its_term(person):
 
 def test_edits_by_button_are_in_the_text(person):
     panel(person).editor.editing.click()
-    click(person, "Add a server", "Remove S1", "Make S2 a leader, or a follower again")
+    click(person, "Add a server", "Remove S1", "Switch S2 between leader and follower")
     assert panel(person).editor.text.toPlainText() == "S1: 1\nS2: 1 3 (leader)\nS3: -"
 
 
@@ -308,7 +308,7 @@ def test_other_logs_are_answered_with_the_changed_rule(person, qtbot):
     assert [note.split(" with ")[0] for note in notes(person)] == [
         "can win",
         "can win",
-        "cannot win",
+        "can't win",
     ]
 
 

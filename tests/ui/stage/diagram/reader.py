@@ -357,7 +357,7 @@ class DiagramReader:
             for it in self._picture.lines
             if it.target == mark.lane and "read index?" in it.token
         ]
-        waited = any(it.lane == mark.lane and "read waits" in it.words for it in self._past)
+        waited = any(it.lane == mark.lane and "read pending" in it.words for it in self._past)
         since = -inf if waited else min(asked, default=mark.box.x)
         others = {
             it.lane

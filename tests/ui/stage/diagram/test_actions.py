@@ -55,7 +55,7 @@ def test_each_kind_of_action_has_a_name_or_draws_its_own_messages():
         ("timeout S2", "forced timeout"),
         ("latency 10ms..20ms", "set the latency to 10–20 ms"),
         ("request book Bob to S3 from C1 wait; wake C1 to S2", "Bob asks again at S2"),
-        ("fill-disk S3", "fill the disk of S3"),
+        ("fill-disk S3", "fill S3's disk"),
         (f"{_HEARTBEAT}; drop Heartbeat S1 -> S2", "dropped"),
         (f"{_HEARTBEAT}; hold Heartbeat S1 -> S2", "hold message S1 → S2"),
         ("request book Ann to S1; drop ClientRequest * -> *", "dropped"),

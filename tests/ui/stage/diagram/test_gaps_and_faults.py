@@ -66,7 +66,9 @@ def test_each_of_two_equal_violations_has_a_red_note():
     bookings = "request book Ann to S1\nrun 60ms\nrequest book Bob to S1 from C2\nrun 60ms"
     scope = scope_after(f"variant ack_before_commit\n{LED}{bookings}", "3 machine=seats")
     notes = [note for mark in DiagramDraft(scope).marks for note in mark.notes]
-    assert [note.text for note in notes if note.form == "harm"] == ["confirmed too early"] * 2
+    assert [note.text for note in notes if note.form == "harm"] == [
+        "confirmed a request too early"
+    ] * 2
 
 
 def test_the_red_frame_is_on_the_entry_that_the_red_note_blames():
@@ -156,7 +158,7 @@ def test_a_change_of_the_network_is_named(script, words):
 def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_before():
     scope = scope_after("timeout S1\nrun 9ms\ncut S1 -> S2\nrun 30ms", "3 latency=10ms..10ms")
     arrows = DiagramDraft(scope).arrows
-    assert [it.lanes for it in arrows if it.note == "sent before"] == [(1, 2)]
+    assert [it.lanes for it in arrows if it.note == "sent earlier"] == [(1, 2)]
 
 
 @pytest.mark.parametrize(

@@ -165,4 +165,4 @@ def test_a_follower_says_why_it_accepts_an_entry_that_differs_from_its_snapshot(
         "restart S1; elect S1; elect S1 with S3" + "; request x=3 to S1; copy S1 -> S3" * count
     )
     notes = [note.text for mark in diagram_of(scope).marks for note in mark.notes]
-    assert notes.count("begins in my snapshot: no check") == count
+    assert notes.count("starts inside my snapshot, so not checked") == count

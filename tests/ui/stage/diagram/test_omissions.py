@@ -15,7 +15,7 @@ from tests.ui.stage.diagram.drafts import draft_after, words_of
         ("crash S3\nrequest a=1 to S1\nrun 900ms", "3", "only heartbeats and retries for T"),
         ("crash S1\nrun 400ms", "3", "times out: no heartbeat for T"),
         ("crash S1\ncrash S2\nrun 900ms", "3", "times out: no majority for T"),
-        ("partition S1\nrun 900ms", "3 check_quorum=on", "T after the last fault or repair"),
+        ("partition S1\nrun 900ms", "3 check_quorum=on", "T after the last failure or recovery"),
     ],
 )
 def test_a_wait_says_what_was_missing(script, settings, words):

@@ -61,7 +61,7 @@ def test_the_key_has_room_for_all_of_its_words():
     offers = offers_of(board(COMMITTED))
     pieces = logs_pieces(offers.table, offers.grid)
     texts = {piece.look.text: piece for piece in pieces if isinstance(piece.look, TextLook)}
-    key = texts["known as committed"]
+    key = texts["known to be committed"]
     assert key.box.w >= text_width(key.look.text, key.look.size)
 
 
@@ -162,7 +162,7 @@ def test_a_lesson_can_hide_who_knows_of_a_commit():
 def test_a_wipe_is_told_by_its_result_without_terms():
     session = board(f"{WRITTEN}; crash S1; whiteboard off; wipe S1")
     session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
-    assert sentence(session) == "S1 lost all data on its disk."
+    assert sentence(session) == "S1 lost everything on its disk."
 
 
 @pytest.mark.parametrize("servers", range(3, 10))
@@ -352,8 +352,8 @@ def test_short_commands_leave_room_for_a_long_one():
     ("moves", "lines"),
     [
         ("crash S5", ("can win once it restarts",)),
-        ("crash S2; crash S3; crash S4; crash S5", ("can win if it and others run",)),
-        (f"{COMMITTED}; crash S5", ("cannot win even if it restarts",)),
+        ("crash S2; crash S3; crash S4; crash S5", ("can win if it and others come back",)),
+        (f"{COMMITTED}; crash S5", ("can't win even if it restarts",)),
     ],
 )
 def test_the_row_of_a_crashed_server_says_whether_it_can_win(moves, lines):
@@ -393,12 +393,12 @@ def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
 
 def test_a_possible_vote_names_the_last_terms_before_the_lengths():
     note = with_answers(board(COMMITTED), selected=2).rows[2].note
-    assert note.lines == ("✓ would vote", "last term 1 = my 1", "log length 1 = my 1")
+    assert note.lines == ("✓ would vote yes", "last term 1 = my 1", "log length 1 = my 1")
 
 
 def test_a_row_says_that_the_next_term_of_its_server_is_taken():
     note = with_answers(board("elect S1 with S2 S3")).rows[4].note
-    assert note.lines == ("can win from term 2",)
+    assert note.lines == ("can win in term 2 or later",)
 
 
 @pytest.mark.parametrize("row", [0, 1])
@@ -406,7 +406,7 @@ def test_the_tooltip_of_each_copy_says_once_why_it_is_not_committed(row):
     session = board(f"{WRITTEN}; copy S1 -> S2")
     offers = offers_of(session)
     words = str(cell_words(stage_state(session.moment), offers.table, offers.table.rows[row], 1))
-    assert words.count("S1 knows of 2 copies of entry 1, and needs 3.") == 1
+    assert words.count("S1 has counted 2 copies of entry 1, and needs 3 in total.") == 1
 
 
 def test_the_only_shown_server_takes_a_request_right_after_its_restart():

@@ -129,7 +129,7 @@ def unsaved_copy():
         (lost_ticket, "S3 leads without Ann's booking, although Ann already had seat 1."),
         (two_seats, "S1 executed Bob's booking twice, so Bob has a seat too many."),
         (two_leaders, "S1 and S3 both became the leader of term 1."),
-        (unsaved_copy, "S2 confirmed Ann's booking, but does not have it on its disk."),
+        (unsaved_copy, "S2 acknowledged Ann's booking but doesn't have it on disk."),
     ],
 )
 def test_a_harm_is_told_in_the_words_of_the_application(play, told):
@@ -248,4 +248,4 @@ def test_a_move_tells_a_deletion_and_not_the_disk_write_after_it():
 
 def test_a_note_stops_calling_an_entry_unsaved_when_it_is_on_disk():
     session = board(f"{SOLD}; elect S2", "3 machine=seats\nvariant log_not_persisted")
-    assert harm_of(session).notes == ((2, "confirmed #1 before saving it"),)
+    assert harm_of(session).notes == ((2, "acked #1 before saving it"),)

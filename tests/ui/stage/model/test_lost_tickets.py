@@ -80,7 +80,10 @@ def test_a_server_that_deletes_only_a_repeat_keeps_the_booking():
     moves += "; copy S1 -> S2; release AppendEntries S1 -> S2"
     session = airline("unconditional_truncate", moves)
     assert not torn_passengers(session)
-    assert sentence(session) == "S2 deleted entry 2, one of several entries with Ann's booking."
+    assert (
+        sentence(session)
+        == "S2 deleted entry 2, one of several entries that contain Ann's booking."
+    )
 
 
 def test_a_repeat_at_the_same_index_keeps_the_ticket_whole():

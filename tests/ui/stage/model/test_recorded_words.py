@@ -25,8 +25,8 @@ def test_only_a_vote_that_raft_refuses_is_blamed_on_the_changed_rule():
         f"{WROTE}; copy S1 -> S2 S3 S4 S5; request x=2 to S1; copy S1 -> S2; elect S4 with S2 S5"
     )
     moment = board(moves, "5\nvariant no_log_check").moment
-    assert "by the changed rule" in note(moment, 2)
-    assert "by the changed rule" not in note(moment, 5)
+    assert "under the changed rule" in note(moment, 2)
+    assert "under the changed rule" not in note(moment, 5)
 
 
 def test_a_slide_counts_the_own_copy_of_a_leader_as_a_copy():
@@ -68,5 +68,5 @@ def test_an_accepted_request_names_its_term_once(follower, words):
 
 
 def test_a_finished_sentence_gets_no_second_full_stop():
-    words = "C1 waits at S1, which reaches too few servers."
+    words = "C1 waits on S1, which can't reach enough servers."
     assert str(as_sentence(as_phrase(words))) == words

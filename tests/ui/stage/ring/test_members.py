@@ -169,7 +169,7 @@ def test_adding_a_single_server_shows_no_joint_consensus(person: Person) -> None
     assert voters_on_cards(person) == [
         "members: S1 S2 S3 S4",
         *["members: S1 S2 S3 · learner: S4"] * 3,
-        "knows of no members yet",
+        "doesn't know the members yet",
     ]
 
 

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 def toggled(person, *servers):
-    thing(person, "Change members…").press()
+    thing(person, "Change membership…").press()
     dialog = next(found for found in person.window.findChildren(MembersDialog) if found.isVisible())
     for number in servers:
         dialog.boxes[number].click()
@@ -60,6 +60,6 @@ def test_an_impossible_choice_says_why(shared_window, servers, words):
 def test_a_cluster_that_is_not_ready_says_why_and_records_nothing(shared_window, moves, words):
     person = shared_window.open(board(moves))
     events = len(person.session.branch)
-    thing(person, "Change members…").press()
+    thing(person, "Change membership…").press()
     assert words in person.status
     assert len(person.session.branch) == events

@@ -301,7 +301,7 @@ def test_a_server_that_has_replaced_its_damaged_data_has_no_note() -> None:
     ("before", "server", "lines"),
     [
         ((), 1, ["leadership not confirmed yet · needs 1 more"]),
-        ((), 2, ["waits for a read index"]),
+        ((), 2, ["waiting for a read index"]),
         (("option reads local",), 1, []),
         (
             ("fail-apply S1", "request x=1 to S1 from C1", "until S1.commit_index == 2"),

@@ -48,7 +48,7 @@ def said(text):
         ("timeout S1", {"vote for me?", "yes"}),
         ("timeout S1\ntimeout S2", {"no: voted for itself"}),
         ("server S2 term=1 log=1\nserver S1 term=1\ntimeout S1", {"no: my log is newer"}),
-        ("server S2 term=5\ntimeout S1", {"no: I am in term 5"}),
+        ("server S2 term=5\ntimeout S1", {"no: I'm in term 5"}),
         ("server S1 term=1 log=1,1,1\ntimeout S1", {"no: I lack #3"}),
         ("server S1 term=2 log=2\nserver S2 term=2 log=1\ntimeout S1", {"no: my #1 differs"}),
         (f"{LEADER}request x=5 to S1", {"write x=5", "store #2", "stored #2", "ok: x=5"}),
@@ -97,7 +97,7 @@ def tokens_during(text, size=STAGE):
 @pytest.mark.parametrize(
     ("scenario", "words"),
     [
-        ("\ntimeout S1\ntimeout S2", {"vote S1?", "vote S2?", "✓ yes", "✗ no"}),
+        ("\ntimeout S1\ntimeout S2", {"vote S1?", "vote for S2?", "✓ yes", "✗ no"}),
         ("\nserver S2 term=5\ntimeout S1", {"vote S1? (term 1)", "✗ term 5"}),
         ("\nserver S1 term=1 log=1,1\ntimeout S1", {"✗ rejects", "#1 #2 #3", "✓ #3"}),
         (f"\n{LEADER}request x=5 to S2", {"x=5", "✗ ask S1", "ok"}),
@@ -116,7 +116,7 @@ def test_on_a_laptop_the_tokens_of_up_to_seven_servers_have_words(servers):
 
 def test_in_a_window_of_1280_by_720_the_tally_leaves_room_for_words():
     seen = played(f"cluster 5 seed=1\n{LEADER}request x=5 to S1\nrun 60ms\ntimeout S2\nrun 8ms")
-    assert "vote S2?" in words_of(picture(seen.world, size=(318.0, 494.0)))
+    assert "vote for S2?" in words_of(picture(seen.world, size=(318.0, 494.0)))
 
 
 def test_on_a_small_ring_all_tokens_have_only_their_marks():

@@ -122,7 +122,7 @@ def test_numbers_of_results_that_would_touch_become_their_sum(monkeypatch) -> No
 
 
 def test_each_slow_write_is_drawn() -> None:
-    assert study_labels("slow-disk", 10, 0).count("writes to disk") == 3
+    assert study_labels("slow-disk", 10, 0).count("writing to disk") == 3
 
 
 def test_an_action_is_told_with_a_subject() -> None:

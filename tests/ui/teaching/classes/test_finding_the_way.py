@@ -165,7 +165,7 @@ def test_the_teacher_sees_only_the_keys_of_a_talk(person: Person) -> None:
     dialog = bar_of(person).window().findChild(ShortcutsDialog)
     groups = {command.group for command in dialog.shown}
     dialog.close()
-    assert groups == {"Talk", "Slides", "What if…"}
+    assert groups == {"Presenting", "Slides", "What if…"}
 
 
 @pytest.mark.long

@@ -160,7 +160,7 @@ def test_after_the_answer_a_story_says_that_it_goes_back(person: Person, tmp_pat
     show = reveal(person, tmp_path, deciding("RequestVote S3 -> S2") + PAGED)
     press(person, "present-next")
     finish_search(show)
-    assert person.window.controller.given_caption_text.startswith("We go back, and suppose")
+    assert person.window.controller.given_caption_text.startswith("Let's go back and suppose")
 
 
 def show_endings(person: Person, folder: Path, slide: str = DECISION) -> SlideShow:

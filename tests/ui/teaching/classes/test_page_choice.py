@@ -29,7 +29,7 @@ def plan(tmp_path: Path) -> Path:
 def test_the_list_marks_the_items_that_need_the_window(dialog) -> None:
     tick(dialog, "split-votes", "exercise:may_vote")
     titles = [dialog.list.topLevelItem(row).text(0) for row in range(2)]
-    assert [title.startswith("Needs the window") for title in titles] == [False, True]
+    assert [title.startswith("Needs the app") for title in titles] == [False, True]
 
 
 def test_the_choices_are_marked_before_they_are_ticked(dialog) -> None:

@@ -58,7 +58,7 @@ def test_each_command_of_an_entrance_has_a_picture() -> None:
 
 def test_teach_shows_four_jobs(person: Person) -> None:
     tiles = [button for button in person.home("teach").values() if isinstance(button, Tile)]
-    titles = ["Give a class…", "Set homework…", "Grade…", "Print an exam…"]
+    titles = ["Teach a class…", "Assign homework…", "Grade…", "Print an exam…"]
     assert [tile.title.text() for tile in tiles] == titles
 
 

@@ -246,7 +246,7 @@ def test_the_list_names_a_shown_solution(person: Person, number: int) -> None:
     click_show_me(person)
     person.answer("show-solution")
     person.window.homework.bar.list.click()
-    assert reasons(person)[number] == "You have used “Show me”."
+    assert reasons(person)[number] == "You used “Show me”."
 
 
 @pytest.mark.slow

@@ -127,7 +127,7 @@ def test_the_story_names_the_rule_that_prevents_the_harm(variant: str, rule: str
 
 def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
     ending = stored_story("commit_any_term").endings[1].text
-    assert ending.startswith("No ticket was ever issued to Ann.")
+    assert ending.startswith("Ann never gets a ticket.")
 
 
 @pytest.mark.parametrize(
@@ -214,7 +214,7 @@ def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     lessons, home = person.window.lessons, person.session
     before = home.cursor, [*home.history.branches], lessons.run.state
     click(offer(person))
-    assert "does not win" not in words(panel(person))
+    assert "doesn't win" not in words(panel(person))
     play(person)
     assert "With Raft's rule, S2 does not win." in words(panel(person))
     main = panel(person).findChild(AgainstRaftCard).view.main
@@ -225,7 +225,7 @@ def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     click(main)
     assert person.session is home
     assert (home.cursor, home.history.branches, lessons.run.state) == before
-    assert offer(person).text() == "Play my moves against Raft"
+    assert offer(person).text() == "Try my moves against Raft"
 
 
 @pytest.mark.long

@@ -189,7 +189,7 @@ def test_a_suspected_rule_leads_to_its_verdict(person: Person) -> None:
 
 
 def play_example(person: Person, qtbot: QtBot) -> None:
-    assert main_button(person).text() == "Show how"
+    assert main_button(person).text() == "Show me how"
     open_round(person, qtbot, main_button(person))
     run = person.window.lessons.run
     assert run.awaits_play

@@ -60,7 +60,7 @@ def test_a_value_that_a_recording_lacks_is_unknown():
     state = stage_state(now(led_by(), "voted_for"))
     host = state.cluster.hosts[2]
     lacking = PartlyKnownHost(host.server, host.disk, unknown=frozenset({"voted_for"}))
-    assert head_of(state, lacking).vote == "vote ?"
+    assert head_of(state, lacking).vote == "vote unknown"
 
 
 def notes_in(world):

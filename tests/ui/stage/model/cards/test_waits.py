@@ -52,10 +52,10 @@ NOTES = {
     f"cluster 3; {LED}; partition S1 S2; members S2 S3; run 60ms": (
         "#2 confirmed by S2 · needs 1 more · S1 does not count"
     ),
-    f"{JOINS}; crash S5; run 100ms": "waits for S5 to catch up",
+    f"{JOINS}; crash S5; run 100ms": "waiting for S5 to catch up",
     f"cluster 3; {LED}; transfer S2": "leadership transfer: waits for S2 to start an election",
     f"cluster 3; crash S3; {LED}; compact S1; restart S3; until in_flight(InstallSnapshot) > 0; run 5ms": (
-        "waits for S3 to confirm the snapshot"
+        "waiting for S3 to acknowledge the snapshot"
     ),
 }
 
@@ -225,7 +225,7 @@ def test_the_indexes_of_a_selected_leader_get_the_line_for_facts():
     ("action", "line"),
     [
         ("crash S2; members S1 S2", "members: S1 S2"),
-        ("damage S1", "disk: damaged"),
+        ("damage S1", "disk is damaged"),
         ("compact S1", "Snapshot up to entry 2 of term 1 (values: x=1; sessions: C1)"),
     ],
 )

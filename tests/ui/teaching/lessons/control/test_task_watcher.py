@@ -135,9 +135,9 @@ def test_a_move_during_the_previous_move_is_undone_alone(
     student = at_step(shared_window, lesson_file(tmp_path, LOSE, BOARD), "lose-it")
     for follower in (2, 3):
         student.person.window.controller.dispatch(Copy(1, (follower,)))
-    assert "no server without x=1 can win any more" not in visible_text(student)
+    assert "a server without x=1 can't win anymore" not in visible_text(student)
     student.person.wait(10, frames=100)
-    assert "no server without x=1 can win any more" in visible_text(student)
+    assert "a server without x=1 can't win anymore" in visible_text(student)
     undo = student.place.sentence.retry
     assert undo.isVisible()
     undo.click()

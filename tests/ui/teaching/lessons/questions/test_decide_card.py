@@ -132,7 +132,7 @@ def test_homework_does_not_name_the_missing_rule(window, monkeypatch):
 def what_if_buttons(window):
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
     buttons = window.panels["lessons"].view.findChildren(QAbstractButton)
-    return [button for button in buttons if button.text() == "What if I had not?"]
+    return [button for button in buttons if button.text() == "What if I hadn't?"]
 
 
 @pytest.mark.long
@@ -148,7 +148,7 @@ def test_what_if_is_offered_when_it_can_answer_no_open_question(window):
 
 
 def test_the_caption_does_not_repeat_the_card(window):
-    assert window.controller.given_caption_text == "You see only what your server knows."
+    assert window.controller.given_caption_text == "You can only see what your server knows."
     decide(window, NO)
     assert not window.controller.given_caption_text
 
