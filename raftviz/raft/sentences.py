@@ -9,7 +9,7 @@ its ``servers``, and a lesson that has not introduced terms shows it ``without("
 | ``{index:entry}``, ``{index:Entry}`` | “entry 4”, which names this entry |
 | ``<term>`` | a word of ``WORDS``, which stands for an idea. One mark for each idea is enough |
 | ``[ in <term> {term}]`` | an optional part. ``without`` omits it instead of the whole sentence |
-| `` <because> `` | the beginning of a reason, which ``split_reason`` can separate. It drops a comma before it |
+| `` <because> `` | the beginning of a reason, which ``split_reason`` can separate |
 | ``, <so> `` | the end of a reason that comes first: “S4 was missing entry 1, so it rejected the request” |
 | ``{me}'s`` | a possessive, which turns “you” into “your” |
 | a full stop before a space or at the end | the end of a sentence |
@@ -188,7 +188,9 @@ POSSESSIVE = Phrase(("'s",))
 
 _BECAUSE, _SO = Phrase((" because ",), idea="subclause"), Phrase((", so ",), idea="subclause")
 
-_MARKS = {" <because> ": _BECAUSE, ", <because> ": _BECAUSE, ", <so> ": _SO, "'s": POSSESSIVE}
+_MARKS = {" <because> ": _BECAUSE, ", <so> ": _SO, "'s": POSSESSIVE}
+
+_PRONOUNS = "it", "they", "you"
 
 
 def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
@@ -202,16 +204,11 @@ def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
             at = phrase.parts.index(_SO)
             reason, result = phrase.parts[:at], phrase.parts[at + 1 :]
             pronoun, space, words = str(result[0]).partition(" ")
-            if pronoun in (
-                "it",
-                "they",
-                "you",
-            ):  # The fact gets the name, and the reason gets the pronoun.
+            if pronoun in _PRONOUNS:  # The fact gets the name, and the reason gets the pronoun.
                 reason, result = (pronoun, *reason[1:]), (reason[0], space + words, *result[1:])
             fact = replace(phrase, parts=result)
-            return sentence.replaced(phrase, capitalized(fact) if fact.end else fact), Phrase(
-                reason
-            )
+            fact = as_phrase(capitalized(fact)) if fact.end else fact
+            return sentence.replaced(phrase, fact), Phrase(reason)
     return sentence, NOTHING_SAID
 
 
@@ -272,7 +269,7 @@ def capitalized(text: Text) -> Text:
 
 
 _TOKEN = re.compile(
-    r"\\.|\{[^{}]*\}|'s\b|,? <because> |, <so> |<[\w ]+>|[\[\]]|\.(?: |\Z)|(?:(?! <because> )[^\\{<\[\].,])+|.",
+    r"\\.|\{[^{}]*\}|'s\b| <because> |, <so> |<[\w ]+>|[\[\]]|\.(?: |\Z)|(?:(?! <because> )[^\\{<\[\].,])+|.",
     re.DOTALL,
 )
 
