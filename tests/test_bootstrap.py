@@ -63,7 +63,7 @@ def test_an_installed_wheel_never_bootstraps() -> None:
 
 
 def test_an_installed_wheel_cannot_run_the_tests() -> None:
-    with pytest.raises(Refused, match="Run them in a clone"):
+    with pytest.raises(Refused, match="Run them from a clone"):
         choose_steps(Facts(Goal.TEST, clone=None))
 
 
@@ -85,7 +85,7 @@ def test_the_tests_name_missing_system_packages_but_do_not_install_them(complete
     )
     line = "apt-get update && apt-get install --no-install-recommends libegl1"
 
-    with pytest.raises(Refused, match=f"Run `{line}`"):
+    with pytest.raises(Refused, match=f"Install them with `{line}`"):
         choose_steps(lacking)
 
 
@@ -117,7 +117,7 @@ def test_only_commands_that_open_the_window_may_install_system_packages(
 def test_other_users_see_the_command_that_installs_system_packages() -> None:
     line = "sudo apt-get update && sudo apt-get install --no-install-recommends libegl1 libgl1"
 
-    with pytest.raises(Refused, match=f"Run `{line}`"):
+    with pytest.raises(Refused, match=f"Install them with `{line}`"):
         choose_steps(facts(packages=("libegl1", "libgl1"), apt=True, root=False))
 
 
@@ -183,7 +183,7 @@ OUTPUTS = {
     "HTTPS_PROXY": "WARNING: Retrying (...) broken by 'ProxyError('Cannot connect to proxy.', ...",
     "network connection": "WARNING: ... NewConnectionError(...)\nERROR: No match",
     "disk is full": "ERROR: Could not install packages due to an OSError: [Errno 28] No space left on device",
-    "newer Python": "ERROR: Package 'raftviz' requires a different Python: 3.11.7 not in '>=3.12'",
+    "newer one": "ERROR: Package 'raftviz' requires a different Python: 3.11.7 not in '>=3.12'",
     "password": "ERROR: HTTP error 403 while getting https://index.example/attrs.whl",
     "address of the index": "ERROR: No matching distribution found for attrs>=23.2",
     "64-bit Python": "ERROR: No matching distribution found for PySide6-Essentials>=6.11",
@@ -719,7 +719,7 @@ def test_a_link_to_an_incomplete_environment_is_reported(start: Start, linked: P
     code, _, err = start()
 
     assert code == 2
-    assert "some dependencies are missing" in err
+    assert "Some dependencies are missing" in err
 
 
 @links
@@ -914,7 +914,7 @@ def test_an_old_python_is_reported(small_clone: Path) -> None:
     )
 
     assert (done.returncode, done.stdout) == (2, "")
-    assert done.stderr.startswith("raftviz needs Python 3.11 or newer; this is Python 3.8.\n")
+    assert done.stderr.startswith("raftviz needs Python 3.11 or later, but this is Python 3.8.\n")
     assert "-m raftviz" in done.stderr
 
 

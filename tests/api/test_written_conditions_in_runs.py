@@ -100,7 +100,7 @@ def test_a_scenario_enables_and_disables_conditions_in_any_spelling() -> None:
     ("line", "message"),
     [
         ('variant "wins: vote > 1"', "line 3, column 9: at character 1: unknown name “vote”"),
-        ("variant-on wins: votes > 1", "write a condition in quotation marks"),
+        ("variant-on wins: votes > 1", "put the condition in quotation marks"),
         ('variant "commits: true"\nvariant even_majority', "change the same rule"),
     ],
 )

@@ -102,7 +102,7 @@ def test_sweep_rejects_wrong_settings(options: str, place: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("values", "heading"), [("disk=0ms for S3", "disk of S3"), ("disk=0ms", "disk of all servers")]
+    ("values", "heading"), [("disk=0ms for S3", "disk on S3"), ("disk=0ms", "disk on all servers")]
 )
 def test_the_heading_says_whose_setting_changes(values, heading):
     assert sweep("slow-disk", "--set", values).stdout.startswith(heading)

@@ -39,7 +39,7 @@ def test_a_newly_created_lesson_passes_the_check(tmp_path: Path, kind: tuple[str
     assert run("new", str(path), "--title", 'On: "a" & b', *kind)[0] == 0
     status, output = run("check", str(path))
     assert status == 0
-    assert output.endswith("Checked 1 file. Files with errors: 0.\n")
+    assert output.endswith("Checked 1 file, 0 with errors.\n")
 
 
 def test_creating_a_lesson_never_overwrites_an_existing_file(tmp_path: Path) -> None:
@@ -88,13 +88,13 @@ def test_a_pipe_is_not_read_as_a_lesson(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "pipe.md")
     status, output = run("check", str(tmp_path / "pipe.md"))
     assert status == 1
-    assert "pipe.md:0: cannot be read" in output
+    assert "pipe.md:0: can't read" in output
 
 
 def test_a_missing_lesson_is_reported() -> None:
     status, output = run("check", "nowhere.md")
     assert status == 2
-    assert output.startswith("raftviz: nowhere.md does not exist")
+    assert output.startswith("raftviz: nowhere.md doesn't exist")
     status, output = run("play", "why-agre")
     assert status == 2
     assert "Did you mean “why-agree”?" in output
@@ -105,7 +105,7 @@ def test_two_steps_with_the_same_title_are_reported(tmp_path: Path) -> None:
     path.write_text(HEAD + CRASH + CRASH)
     status, output = run("check", str(path))
     assert status == 1
-    assert "has the same id, “crash-it”" in output
+    assert "has the ID “crash-it”" in output
 
 
 def test_a_link_can_use_the_former_name_of_a_lesson(tmp_path: Path) -> None:
@@ -116,7 +116,7 @@ def test_a_link_can_use_the_former_name_of_a_lesson(tmp_path: Path) -> None:
     )
     status, output = run("check", str(tmp_path))
     assert status == 0
-    assert output.endswith("Checked 2 files. Files with errors: 0.\n")
+    assert output.endswith("Checked 2 files, 0 with errors.\n")
     assert find_lesson("before", [tmp_path]) == tmp_path / "now.md"
 
 

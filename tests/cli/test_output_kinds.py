@@ -259,14 +259,16 @@ def test_a_late_hand_in_is_added_to_the_table(form: str) -> None:
 @pytest.mark.slow
 def test_the_refusal_of_a_key_says_what_the_file_is_for() -> None:
     Path("exam-key.pdf").write_text("mine")
-    assert "key would go there, so choose another name for exam.pdf" in assert_refused(EXAM)
+    assert "key would be saved there, so choose a different name for exam.pdf" in assert_refused(
+        EXAM
+    )
 
 
 @pytest.mark.slow
 def test_the_refusal_of_a_saved_exam_names_the_file_to_rename() -> None:
     Path("ex.raftviz-exam").write_bytes(STORED.read_bytes())
     error = assert_refused("lessons exam ex.pdf --from ex.raftviz-exam --replace 1")
-    assert error.endswith("choose another name for ex.pdf.\n")
+    assert error.endswith("choose a different name for ex.pdf.\n")
 
 
 @pytest.mark.slow
@@ -276,7 +278,7 @@ def test_the_refusal_of_a_saved_exam_names_the_file_to_rename() -> None:
 def test_a_file_without_pictures_gets_its_reason(name: str, reason: str) -> None:
     Path("bad.md").write_text("---\n")
     result = raftviz("lessons", "check", name, "--pictures", "saved", "--step", "1")
-    assert f"no pictures were saved for {name}, because {reason}" in result.stderr
+    assert f"no pictures were saved for {name} because {reason}" in result.stderr
 
 
 @pytest.mark.slow

@@ -75,7 +75,7 @@ def test_the_summary_shows_branches_notes_and_failed_conditions(scenario: Write)
     output = raftviz("run", file).output
     assert "branch “b”: " in output
     assert f"no effect: {NO_CUT_LINK}" in output
-    assert "FAILED in line 7, at 1,000.0 ms: the condition “S1.term == 99” does not hold" in output
+    assert "FAILED on line 7 at 1,000.0 ms: the condition “S1.term == 99” isn't true" in output
 
 
 def test_the_output_contains_no_control_characters_from_a_file(scenario: Write) -> None:
@@ -181,7 +181,7 @@ def test_the_summary_names_the_branch_of_a_violation(
 ) -> None:
     add_violation(monkeypatch, branch=1)
     output = raftviz("run", scenario('bookmark "a"\nbranch "b" from "a"')).output
-    assert "VIOLATED at 3.0 ms in the branch “b”: " in output
+    assert "VIOLATED at 3.0 ms on branch “b”: " in output
 
 
 def add_violation(monkeypatch: pytest.MonkeyPatch, branch: int = 0) -> None:
@@ -201,7 +201,7 @@ def test_an_unknown_command_causes_a_warning_but_no_failure(scenario: Write) -> 
     file = scenario("until leader\nrequest what?")
     result = raftviz("run", file)
     assert result.exit_code == 0
-    assert "Warning in line 4: " in result.output
+    assert "Warning on line 4: " in result.output
     (warning,) = as_json(file)["warnings"]
     assert warning["line"] == 4
     assert "“what?”" in warning["explanation"]
@@ -341,7 +341,7 @@ def test_the_error_for_a_misspelt_command_suggests_the_correct_name() -> None:
     result = raftviz("rnu")
     assert result.exit_code == 2
     assert result.stderr == (
-        "raftviz: “rnu” is not a command, a file or a scenario. Did you mean “run”?\n"
+        "raftviz: there's no command, file, or scenario named “rnu”. Did you mean “run”?\n"
     )
 
 

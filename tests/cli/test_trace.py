@@ -64,7 +64,7 @@ def test_the_number_of_written_events_is_the_number_in_the_file(tmp_path: Path) 
 def test_an_unknown_file_extension_requires_the_format_option(tmp_path: Path) -> None:
     result = raftviz("trace", "quiet-cluster", tmp_path / "log.txt")
     assert result.exit_code == 2
-    assert ".jsonl or .shiviz; choose a format with --format" in result.stderr
+    assert ".jsonl or .shiviz. Use --format to choose a format." in result.stderr
     assert not (tmp_path / "log.txt").exists()
 
 
@@ -80,7 +80,7 @@ def test_a_file_that_cannot_be_written_is_reported(tmp_path: Path) -> None:
         (tmp_path / "nowhere").stat()
     result = raftviz("trace", "quiet-cluster", tmp_path / "nowhere" / "x.jsonl")
     assert result.exit_code == 2
-    assert f"x.jsonl cannot be written: {missing.value.strerror}" in result.stderr
+    assert f"x.jsonl: {missing.value.strerror}" in result.stderr
 
 
 def test_an_interrupted_export_keeps_the_old_file(tmp_path: Path) -> None:

@@ -56,7 +56,7 @@ def test_saving_replaces_no_other_file(tmp_path: Path) -> None:
 def test_a_verdict_without_a_story_says_that_it_saves_nothing(tmp_path: Path) -> None:
     result = command("verdict", "--save", str(tmp_path / "run.raft"))
     assert (result.exit_code, [*tmp_path.iterdir()]) == (0, [])
-    assert "not written" in result.stderr
+    assert "wasn't written" in result.stderr
 
 
 @pytest.mark.parametrize(

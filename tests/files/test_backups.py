@@ -234,7 +234,7 @@ def test_a_folder_that_cannot_be_created_is_reported(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("newer_s", "expected"),
     [
-        (0.5, "less than a second newer than the file “mine.raft”"),
+        (0.5, "less than a second newer than “mine.raft”"),
         (300, "5 minutes newer"),
         (-7_300, "2 hours older"),
         (-86_400, "1 day older"),

@@ -56,15 +56,15 @@ def test_built_in_scenarios_are_in_alphabetical_order() -> None:
 @pytest.mark.parametrize(
     ("name", "words"),
     [
-        ("split-vot", "file or scenario “split-vot” not found. Did you mean “split-vote”?"),
-        ("no/such/file.raft", "file or scenario “no/such/file.raft” not found"),
+        ("split-vot", "there's no file or scenario named “split-vot”. Did you mean “split-vote”?"),
+        ("no/such/file.raft", "there's no file or scenario named “no/such/file.raft”"),
         pytest.param(
             "x" * 5_000,
-            "not found" if IS_WINDOWS else "cannot be read: File name too long",
+            "not found" if IS_WINDOWS else ": File name too long",
             id="long",
         ),
         ("a\0b", "cannot be read"),
-        (".", "cannot be read: Is a directory"),
+        (".", ": Is a directory"),
     ],
 )
 def test_missing_and_unreadable_scenarios_are_reported(name: str, words: str) -> None:

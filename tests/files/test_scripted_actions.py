@@ -27,15 +27,15 @@ def actions_of(session):
 def test_only_an_action_after_those_of_the_scenario_is_the_users():
     session = opened(SCENARIO)
     session.dispatch(Crash(3))
-    assert actions_of(session) == ["the crash of S1", "the crash of S2", "your crash of S3"]
+    assert actions_of(session) == ["S1's crash", "S2's crash", "S3's crash"]
 
 
 def test_an_action_in_the_past_of_a_scenario_is_the_users():
     session = opened(SCENARIO)
     session.seek_event(0)
     session.dispatch(Crash(3))
-    assert actions_of(session) == ["the crash of S1", "your crash of S3"]
+    assert actions_of(session) == ["S1's crash", "S3's crash"]
 
 
 def test_the_actions_of_a_saved_run_stay_the_users():
-    assert actions_of(opened(as_saved(SCENARIO))) == ["your crash of S1", "your crash of S2"]
+    assert actions_of(opened(as_saved(SCENARIO))) == ["S1's crash", "S2's crash"]

@@ -104,11 +104,11 @@ def test_the_session_writer_of_an_opened_file_writes_the_same_text() -> None:
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        ("raft 2\ncluster 5\n", "line 1, column 6: this file has format version 2"),
+        ("raft 2\ncluster 5\n", "line 1, column 6: this file uses format version 2"),
         ("raft 1\ncluster 5\nrun 1s\nat 1s crash S9\n", "line 4, column 13: unknown server S9"),
         (
             "raft 1\ncluster 5\nrun 2s\nat 1s crash S1\n",
-            "line 4, column 1: the time 1000ms is in the past",
+            "line 4, column 1: 1000ms is in the past",
         ),
     ],
 )

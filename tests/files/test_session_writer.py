@@ -335,7 +335,7 @@ class TestUnwritableSessions:
         self, monkeypatch: pytest.MonkeyPatch, session: Session, limit: str
     ) -> None:
         monkeypatch.setattr(session_writer, limit, 0)
-        with pytest.raises(UnwritableError, match="at most 0 are allowed"):
+        with pytest.raises(UnwritableError, match="the limit is 0"):
             written(session)
 
     def test_a_command_with_quotation_marks_cannot_be_saved(self, session: Session) -> None:

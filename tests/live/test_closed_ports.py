@@ -62,7 +62,7 @@ def test_a_server_that_locks_its_database_runs(folder: Folder) -> None:
     with closing(Database(folder.database_path(1), folder.settings.options.blank)):
         assert admin.read_status(folder)[0].role == "no response"
         assert admin.is_running(folder)
-        assert "S1 runs" in error_of_client(folder)
+        assert "S1 is running" in error_of_client(folder)
 
 
 def test_a_server_without_data_can_be_replaced(folder: Folder) -> None:

@@ -131,14 +131,14 @@ def test_a_read_only_file_is_not_replaced(old: Path, monkeypatch: pytest.MonkeyP
 
 
 def test_a_folder_is_not_replaced(tmp_path: Path) -> None:
-    with pytest.raises(OSError, match="not a regular file"):
+    with pytest.raises(OSError, match="it isn't a regular file"):
         write_atomically(tmp_path, b"new")
 
 
 @pytest.mark.posix("needs named pipes or devices")
 def test_a_pipe_is_not_replaced(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "pipe")
-    with pytest.raises(OSError, match="not a regular file"):
+    with pytest.raises(OSError, match="it isn't a regular file"):
         write_atomically(tmp_path / "pipe", b"new")
 
 

@@ -152,8 +152,8 @@ def test_the_next_timeout_wins_exactly_if_its_term_is_said_to_be_free(case):
 
 def test_the_leaders_in_between_are_named():
     assert (
-        "S5 wins a new election and copies its log up to entry 1 to S3. Then S4 wins a new election, "
-        "appends an entry of its own term and copies its log to S1 and S2."
+        "S5 wins a new election and copies its log up to entry 1 to S3. Then S4 wins a new election, appends "
+        "an entry from its own term and copies its log to S1 and S2."
     ) in text_of(SEVERAL_ELECTIONS[0], (1, 1))
 
 
@@ -175,7 +175,9 @@ def test_no_server_has_applied_an_entry_that_can_be_lost():
 
 
 def test_a_majority_is_not_the_whole_reason_for_a_safe_entry():
-    assert "each such log has a lower last term" in text_of("1,3 | 1,3 | 1,2", (1, 3))
+    assert ". Such a candidate's log would have a lower last term" in text_of(
+        "1,3 | 1,3 | 1,2", (1, 3)
+    )
 
 
 def test_a_group_is_committed_by_a_server_with_its_last_entry():
@@ -188,8 +190,8 @@ def test_a_group_is_committed_by_a_server_with_its_last_entry():
 def test_fates_of_impossible_logs_have_a_caveat():
     answers = about("1 | 2")
     titles = [answer_text.group_title([fate]) for fate in answers.fates]
-    assert [title.endswith("if this position could occur") for title in titles] == [True, True]
-    assert "cannot occur" in str(answer_text.safety_forecast(answers))
+    assert [title.endswith("if this position were possible") for title in titles] == [True, True]
+    assert "can't happen, but" in str(answer_text.safety_forecast(answers))
 
 
 def test_impossible_logs_promise_nothing_about_applying():
@@ -198,19 +200,21 @@ def test_impossible_logs_promise_nothing_about_applying():
 
 def test_a_refusal_names_the_last_terms_before_the_lengths():
     assert candidacy_of("1,1 | 1,1,1 | 2", 1).endswith(
-        "Its last term is 1. It gets no vote from S3, whose last term is higher. "
-        "It gets no vote from S2, whose last term is the same, but whose log is longer."
+        "Its last term is 1. S3, whose last term is higher, would vote no. S2, whose last term is the same "
+        "but whose log is longer, would vote no."
     )
 
 
 def test_a_taken_term_needs_another_timeout():
     text = candidacy_of("1 (term 1) | 1 (term 2) | 1,2 (leader)", 1)
-    assert text.endswith("It must time out again, for term 3 or later.")
+    assert text.endswith("It would have to time out again to reach term 3 or later.")
 
 
 def test_a_safe_group_is_explained_with_its_last_entry():
     (group,) = answer_text.fate_groups(about("1,1 | 1,1 | -"), None)
-    assert "S1 or S2, which have entry 2 of term 1" in str(answer_text.fate_text(*group))
+    assert "S1 or S2, and each of them has entry 2 from term 1" in str(
+        answer_text.fate_text(*group)
+    )
 
 
 def test_crashed_servers_with_the_same_chances_can_share_a_sentence():

@@ -38,12 +38,12 @@ def fates(answers):
 @pytest.mark.parametrize(
     ("text", "words", "tiles"),
     [
-        ("2,1 | - | -", "term 1 follows term 2", {(1, 1), (1, 2)}),
-        ("1,3 | 2,3 | -", "S1 and S2 differ before", {(1, 2), (2, 2)}),
-        ("1 | 2 | 3", "The leader of term 3 cannot have won", {(1, 1), (2, 1), (3, 1)}),
-        ("2 (term 1) | 2 | 2", "it has reached only term 1", {(1, 1)}),
-        ("1 (leader, term 1) | 1,1 | 1", "a leader keeps all entries", {(2, 2)}),
-        ("1 (leader) | 1,1 | 1,1", "The leader of term 2 cannot have won", set()),
+        ("2,1 | - | -", "term 1 comes after term 2", {(1, 1), (1, 2)}),
+        ("1,3 | 2,3 | -", "S1's and S2's logs differ before", {(1, 2), (2, 2)}),
+        ("1 | 2 | 3", "The leader of term 3 couldn't have won", {(1, 1), (2, 1), (3, 1)}),
+        ("2 (term 1) | 2 | 2", "it has only reached term 1", {(1, 1)}),
+        ("1 (leader, term 1) | 1,1 | 1", "a leader never deletes its own entries", {(2, 2)}),
+        ("1 (leader) | 1,1 | 1,1", "The leader of term 2 couldn't have won", set()),
     ],
 )
 def test_impossible_logs_have_a_reason_with_its_tiles(text, words, tiles):
@@ -92,17 +92,17 @@ def test_beyond_the_limit_of_steps_the_answer_is_unknown(monkeypatch):
     [
         (
             f"{COMMITTED} but lose response",
-            "It is not committed yet, because the leader has not learned that a majority has it.",
+            "It isn't committed yet because the leader hasn't learned that a majority has it.",
         ),
         (
             f"{COMMITTED} but lose response; elect S2 with S3 S4; copy S2 -> S1 S3 S4 S5",
             (
-                "It is not committed yet, because a leader counts only the copies of entries of its own "
-                "term. A leader of a later term must first commit such an entry."
+                "It isn't committed yet because a leader only counts copies of entries from its own term. A "
+                "leader from a later term has to commit one of its own entries first."
             ),
         ),
-        (COMMITTED, "It is committed, which is known to S1."),
-        (f"{COMMITTED}; crash S1", "It is committed, but no server knows this now."),
+        (COMMITTED, "It's committed, and S1 knows that."),
+        (f"{COMMITTED}; crash S1", "It's committed, but right now no server knows that."),
     ],
 )
 def test_safe_is_kept_apart_from_committed_and_from_known(moves, words):

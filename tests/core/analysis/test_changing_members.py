@@ -55,7 +55,7 @@ def test_the_predicted_winners_are_those_of_real_elections(moves, winners):
 
 
 def test_a_learner_is_told_why_it_cannot_win():
-    assert "its log gives it no vote" in str(candidacy_text(candidacies(JOINT)[4]))
+    assert "its own log says it isn't a voter" in str(candidacy_text(candidacies(JOINT)[4]))
 
 
 def test_a_term_is_taken_if_only_the_new_voters_have_used_it():

@@ -60,7 +60,7 @@ def test_a_candidate_that_compares_votes_with_refusals_needs_only_one_other_vote
 
 def test_a_candidate_that_counts_refusals_needs_responses():
     found = answers(changed("responses_are_votes")).candidacies[3]
-    assert "gets 1 vote (S4), and needs 3 responses." in str(candidacy_text(found))
+    assert "would get 1 vote (S4) and would need 3 responses." in str(candidacy_text(found))
 
 
 def test_a_server_that_keeps_its_vote_refuses_all_others():
@@ -70,13 +70,13 @@ def test_a_server_that_keeps_its_vote_refuses_all_others():
 
 def test_a_refusal_by_a_changed_rule_does_not_get_the_reason_of_raft():
     text = str(candidacy_text(answers(changed(LONGER_WINS)).candidacies[1]))
-    assert text.endswith("and needs 3. By the changed rule, it gets no vote from S1.")
+    assert text.endswith("and would need 3. Under the changed rule, S1 would vote no.")
 
 
 def test_the_answers_that_hold_only_for_raft_are_unknown():
     found = answers(changed(LONGER_WINS))
     assert (found.origin.is_possible, found.fates) == (None, ())
-    assert "only for the rules of Raft" in str(safety_forecast(found))
+    assert "under Raft's own rules" in str(safety_forecast(found))
 
 
 def test_the_answers_do_not_reveal_a_hidden_bug():
@@ -89,13 +89,17 @@ def test_the_answers_do_not_reveal_a_hidden_bug():
 @pytest.mark.parametrize(
     ("change", "moves", "words"),
     [
-        ("wins: votes >= 4", "elect S2 with S3", "S2 has 2 votes in term 4, and needs 4."),
+        (
+            "wins: votes >= 4",
+            "elect S2 with S3",
+            "S2 has 2 votes in term 4, but it takes 4 to win.",
+        ),
         ("wins: votes > servers", "elect S2 with S3", "no number of votes is enough"),
-        ("wins: votes >= 4", "crash S4; elect S2 with S3", "because it cannot get 4 votes"),
+        ("wins: votes >= 4", "crash S4; elect S2 with S3", "can't get 4 votes"),
         (
             LONGER_WINS,
             "elect S4 with S1 S2",
-            "by the changed rule, its log gets no vote from S1 and S2",
+            ". Under the changed rule, S1 and S2",
         ),
     ],
 )
@@ -117,12 +121,12 @@ REFUSED = "elect S3 with S4 S5; elect S1 with S2 S3 S4 S5"
 )
 def test_no_defeat_is_predicted_while_votes_are_not_final(change):
     assert sentence(play(changed(change, "5"), REFUSED)) == (
-        "S1 has 2 votes in term 1, and needs 3. It got no vote from S3, S4 and S5."
+        "S1 has 2 votes in term 1, but it takes 3 to win. It didn't get a vote from S3, S4 and S5."
     )
 
 
 def test_a_defeat_is_predicted_if_it_does_not_rest_on_the_changed_rule():
-    assert "S1 cannot win term 1" in sentence(play(changed("commit_any_term", "5"), REFUSED))
+    assert "S1 can't win term 1" in sentence(play(changed("commit_any_term", "5"), REFUSED))
 
 
 @pytest.mark.parametrize("change", ["votes_counted_not_set", "commit_any_term"])

@@ -29,18 +29,18 @@ def captions(script, cluster="3 disk=0ms", hidden=()):
 
 def test_a_vote_that_a_crash_would_lose_is_not_saved():
     told = captions("variant vote_never_saved; timeout S1; run 20ms")
-    assert "They did not save their votes." in told
+    assert "They didn't save their votes to disk." in told
 
 
 @pytest.mark.parametrize("voter", ["S2", "S3"])
 def test_each_vote_that_is_sent_too_early_has_its_own_caption(voter):
     told = captions("variant vote_not_persisted; timeout S1; run 20ms")
-    assert f"{voter} voted for S1 in term 1. It did not save its vote." in told
+    assert f"{voter} voted for S1 in term 1. It didn't save its vote to disk." in told
 
 
 def test_a_leader_counts_a_confirmation_and_does_not_know_what_is_saved():
     told = captions("variant log_not_persisted; timeout S1; run 50ms", "5 disk=0ms")
-    assert "S1 counted the confirmation of S3" in told
+    assert "S1 counted an acknowledgment of" in told
     assert "had saved" not in told
 
 
@@ -52,7 +52,7 @@ def test_a_kept_vote_is_no_new_vote():
 
 def test_a_wave_does_not_name_the_mistake_of_a_hidden_bug():
     told = captions(SECOND_ELECTION, hidden=["vote_never_reset"])
-    assert "moved to term 2" in told
+    assert "so it tried again" in told
     assert "old vote" not in told
 
 
@@ -92,14 +92,15 @@ def test_a_caption_and_a_story_name_the_same_votes():
     session = board("elect S1 with S2 S3", "3")
     before = moment_after(session.moment, last_move(session.moment).first)
     story = move_text(before, session.moment, is_decisive=False)
-    assert "votes of S1 and S2, a majority. It did not wait for the vote of S3." in sentence(
-        session
+    assert (
+        "votes from S2 and itself, which gave it a majority. It didn't wait for S3's vote."
+        in sentence(session)
     )
-    assert str(story) == "S1 wins term 1 with S2. S3 also votes for S1."
+    assert str(story) == "S1 wins term 1 with a vote from S2. S3 also votes for S1."
 
 
 @pytest.mark.parametrize(
-    ("mishap", "why"), [("", "had no entries"), ("but lose response", "already had x=A")]
+    ("mishap", "why"), [("", "carried no entries"), ("but lose response", "already had x=A")]
 )
 def test_a_second_copy_says_why_it_changed_no_log(mishap, why):
     assert why in sentence(board(f"{WRITTEN}; copy S1 -> S2 {mishap}; copy S1 -> S2"))

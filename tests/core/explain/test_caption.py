@@ -100,7 +100,7 @@ def test_a_win_names_the_vote_that_it_did_not_wait_for():
 def test_a_win_names_the_late_vote_during_a_question():
     session = after(f"{ELECTED}\nuntil S2.term == 1 and S3.term == 1")
     moment = attrs.evolve(session.moment, secrecy=OPEN_QUESTION)
-    assert "did not wait for the vote of" in str(caption_at(moment, session.milestones).phrase)
+    assert "didn't wait for S3's vote" in str(caption_at(moment, session.milestones).phrase)
 
 
 def test_a_win_does_not_list_the_own_vote_of_a_removed_server():
@@ -108,7 +108,7 @@ def test_a_win_does_not_list_the_own_vote_of_a_removed_server():
     session = board(f"{moves}; whiteboard off; timeout S1", "2")
     session.step_to(lambda record: any(why.reason is WIN_ELECTION for why in record.because))
     assert (
-        "of S2, a majority. Its own vote does not count."
+        ", which gave it a majority. Its own vote doesn't count."
         in resting_caption(session).headline.sentence
     )
 

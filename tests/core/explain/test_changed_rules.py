@@ -45,7 +45,7 @@ def test_an_equal_log_is_not_called_less_up_to_date(pre_vote):
 
 def test_a_majority_commits_nothing_if_a_commit_needs_all_servers():
     moves = "elect S1 with S2; request x=1 to S1; copy S1 -> S2"
-    assert "not committed" in sentence(board(moves, "3\nvariant commit_needs_all"))
+    assert "isn't committed" in sentence(board(moves, "3\nvariant commit_needs_all"))
 
 
 def test_a_held_write_stops_between_the_vote_and_the_term():
@@ -64,7 +64,7 @@ def test_two_writes_without_a_crash_violate_nothing():
 
 def test_the_first_write_says_what_a_crash_would_leave():
     (because,) = board(BETWEEN_WRITES, TWO_WRITES).moment.last.because
-    assert "restarts in term 1 without a vote" in reason_sentence(because)
+    assert "will restart in term 1 with no vote" in reason_sentence(because)
 
 
 def test_the_steps_of_a_decision_show_the_separate_write():
@@ -74,7 +74,7 @@ def test_the_steps_of_a_decision_show_the_separate_write():
 
 def test_a_snapshot_that_deletes_matching_entries_is_not_said_to_replace_them():
     session = board(SHORT_SNAPSHOT, CLEARING)
-    assert "deleted all entries after entry 1" in sentence(session)
+    assert "deleted everything after entry 1" in sentence(session)
     causality = causality_indexes(session.history).of(session.branch)
     event = event_of(causality, session.moment, PickedEntry(2, 2, 1))
     page = ask_why(causality, session.moment, PickedEvent(event))

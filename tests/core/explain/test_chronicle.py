@@ -219,7 +219,9 @@ def test_copies_promise_a_commit_only_for_an_entry_of_the_current_term(kind, is_
     session = played(start + next_term + "copy S1 -> S2\ncopy S1 -> S3\n")
     text = str(sentence(last_moment(session, kind)))
     assert "appended x=1" in text
-    assert ("The leader knows only" in text or "A commit needs" in text) != is_old
+    assert (
+        "The leader only knows about acknowledged" in text or "A commit needs" in text
+    ) != is_old
 
 
 def test_a_majority_that_is_still_saving_is_not_said_to_be_counted():
@@ -227,8 +229,8 @@ def test_a_majority_that_is_still_saving_is_not_said_to_be_counted():
     moment = last_moment(session, MilestoneKind.MAJORITY)
     assert moment.last.after.disk.writes
     text = str(sentence(moment))
-    assert "reached a majority" in text
-    assert "The leader knows only of confirmed copies" in text
+    assert "so a majority" in text
+    assert "The leader only knows about acknowledged copies" in text
 
 
 @pytest.mark.parametrize("servers", [5, 6, 9])

@@ -124,8 +124,8 @@ def test_an_equal_log_is_not_called_less_up_to_date(is_secret):
 @pytest.mark.parametrize(
     ("condition", "compared", "ignored"),
     [
-        ("lastLogIndex >= myLastIndex", "log length", "last term"),
-        ("lastLogTerm >= myLastTerm", "last term", "log length"),
+        ("lastLogIndex >= myLastIndex", "log is shorter (", "last term"),
+        ("lastLogTerm >= myLastTerm", "last term", "log is shorter ("),
     ],
 )
 def test_a_refusal_cites_only_what_a_written_rule_compares(condition, compared, ignored):

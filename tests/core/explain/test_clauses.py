@@ -35,10 +35,10 @@ def test_clauses_with_different_values_are_not_shared():
     [
         ([by(1, "won"), by(1, "sent"), by(1, "crashed")], "S1 won, sent, and crashed."),
         ([by(1, "asked"), by(2, "voted"), by(1, "won")], "S1 asked. S2 voted. S1 won."),
-        ([by(1, "won, <because> it asked"), by(1, "sent")], "S1 won, because it asked. It sent."),
+        ([by(1, "won, <because> it asked"), by(1, "sent")], "S1 won because it asked. It sent."),
         (
             [by(1, "won, <because> {other} voted", other=VOICE.names(2)), by(1, "sent")],
-            "S1 won, because S2 voted. S1 sent.",
+            "S1 won because S2 voted. S1 sent.",
         ),
         ([], ""),
     ],
@@ -49,7 +49,7 @@ def test_clauses_keep_their_order_and_a_clear_subject(clauses, text):
 
 def test_a_semicolon_joins_clauses_with_different_subjects():
     joined = join_clauses([VOICE.phrase(by(1, "asked")), VOICE.phrase(by(2, "voted"))])
-    assert (str(joined), joined.servers) == ("S1 asked; S2 voted", {1, 2})
+    assert (str(joined), joined.servers) == ("S1 asked, and S2 voted", {1, 2})
 
 
 @pytest.mark.parametrize(

@@ -72,7 +72,7 @@ def test_no_sentence_rules_out_a_later_win(cluster, moves, later, winner):
 
 
 def test_random_continuations_refute_a_false_prediction():
-    false = campaign.Prediction("caption", "S1 cannot win now", 1, campaign.NOW)
+    false = campaign.Prediction("caption", "S1 can't win right now", 1, campaign.NOW)
     assert campaign.refutation(random.Random(0), board(HELD_VOTE, "3").moment, false, attempts=5)
 
 
@@ -84,12 +84,14 @@ def test_random_continuations_refute_no_prediction():
 
 
 def test_the_vote_of_a_crashed_server_counts_while_it_is_in_flight():
-    assert sentence(board(HELD_VOTE, "3")).endswith("needs 2. The vote of S2 is still in flight.")
+    assert sentence(board(HELD_VOTE, "3")).endswith(
+        "but it takes 2 to win. S2's vote is still in flight."
+    )
 
 
 def test_a_dropped_vote_does_not_count():
     moves = f"{HELD_VOTE}; drop RequestVoteResponse S2 -> S1; reach S1 -> S3"
-    assert "S1 cannot win now" in sentence(board(moves, "3"))
+    assert "S1 can't win right now" in sentence(board(moves, "3"))
 
 
 def test_who_can_win_is_unknown_for_a_server_whose_missing_entry_is_in_flight():
@@ -101,7 +103,7 @@ def test_a_request_of_an_earlier_election_is_only_rejected():
     moves = "elect S1 with S2 but hold request; elect S1 with S2; release RequestVote S1 -> S2"
     told = sentence(board(moves))
     assert told.startswith("S2 refused to vote for S1")
-    assert "old term 1" in told
+    assert "was stale (term 1" in told
 
 
 def test_the_sentences_of_a_hunt_do_not_depend_on_its_bug():

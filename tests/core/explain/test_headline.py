@@ -28,10 +28,10 @@ def test_headlines_of_an_election_and_a_commit() -> None:
         for reason in (why.START_ELECTION, why.GRANT_VOTE, why.WIN_ELECTION, why.LEADER_COMMITS)
     ]
     assert told == [
-        "S1 started an election in term 1, because it received no heartbeat in time.",
+        "S1 didn't get a heartbeat in time, so it started an election for term 1.",
         "S5 voted for S1 in term 1.",
-        "S1 won the election of term 1 with the votes of S1, S3 and S5.",
-        "S1 committed entry 1 (no-op), because a majority (S1, S4 and S5) stores entry 1.",
+        "S1 won the election for term 1 with votes from S1, S3 and S5.",
+        "S1 committed entry 1 (no-op) because a majority (S1, S4 and S5) had stored entry 1.",
     ]
 
 
@@ -70,7 +70,7 @@ def test_the_headline_does_not_mention_sending_if_the_leader_waits_for_responses
     told = [
         headline(first(session, why.LEADER_APPENDS), STANDARD_NAMING).sentence for _ in range(2)
     ]
-    assert ["sends" in sentence for sentence in told] == [True, False]
+    assert ["is sending it" in sentence for sentence in told] == [True, False]
 
 
 @pytest.mark.slow

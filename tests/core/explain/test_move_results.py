@@ -27,46 +27,55 @@ from tests.core.sim.whiteboards import (
 @pytest.mark.parametrize(
     ("moves", "words"),
     [
-        ("", "You play the network and the timers"),
-        ("elect S1 with S2 S3; copy S1 -> S3 S4", "S3 and S4. S4 moved to term 1."),
+        ("", "You control the network and the timers"),
+        (
+            "elect S1 with S2 S3; copy S1 -> S3 S4",
+            "S3 and S4 heard from the leader, S1. S4 moved to term 1.",
+        ),
         (
             f"{COMMITTED}; members S1 S2 S3; copy S1 -> S4; crash S1; crash S2; elect S4 with S5",
-            "cannot reach a majority of the new members (S1, S2 and S3).",
+            "can't reach a majority of the new members (S1, S2 and S3), so it can't win right now.",
         ),
-        ("elect S1", "asks for votes"),
-        ("elect S1 with S2", "S1 has 2 votes in term 1, and needs 3."),
+        ("elect S1", "is asking for votes"),
+        ("elect S1 with S2", "S1 has 2 votes in term 1, but it takes 3 to win."),
         (
             "elect S1 with S2 S3; elect S5 with S1 S2 S3",
-            "S5 cannot win term 1: every majority includes a server that has already voted",
+            "S5 can't win term 1 because every majority includes a server that has already voted",
         ),
         (
             "crash S3; elect S1 with S2; elect S4 with S1 S2 S5",
-            "S4 cannot win term 1 without S3, because S1 and S2 had already",
+            "S4 can't win term 1 without S3 because S1 and S2 already",
         ),
-        ("crash S2; crash S3; crash S4; elect S1", "cannot reach a majority"),
+        ("crash S2; crash S3; crash S4; elect S1", "can't reach a majority"),
         (
             f"{COMMITTED}; elect S5; elect S5 with S1 S2 S3",
-            "S5 cannot win: every majority includes a server whose log is more up-to-date",
+            "S5 can't win because every majority includes a server whose log is more up-to-date",
         ),
-        (f"{WRITTEN}; elect S3 with S4 S5", "S1 still acts as the leader of term 1"),
+        (
+            f"{WRITTEN}; elect S3 with S4 S5",
+            "S1 hasn't heard about term 2, so it's still acting as the leader of term 1",
+        ),
         (
             f"{WRITTEN}; elect S3 with S4 S5; copy S1 -> S3",
-            "S1 stepped down as the leader. S3 had the higher term 2",
+            "S1 stepped down as leader. It saw a higher term (2",
         ),
         (
             COMMITTED,
-            "S1 committed x=A. It counted a majority (S1, S2 and S3). This entry is from the current term 1",
+            "S1 committed x=A. It knew a majority (S1, S2 and S3) had a copy. That entry is from the current term (1",
         ),
-        (f"{COMMITTED}; copy S1 -> S2", "S2 learned that x=A is committed."),
-        (f"{WRITTEN}; copy S1 -> S2 but lose response", "The message from S2 was lost"),
+        (f"{COMMITTED}; copy S1 -> S2", "S2 learned that x=A had been committed."),
+        (f"{WRITTEN}; copy S1 -> S2 but lose response", "S2's message was lost"),
         (
             f"{COMMITTED}; compact S1; copy S1 -> S4",
-            "S4 installed the snapshot of S1, which replaces entry 1",
+            "S4 installed S1's snapshot, which covers entry 1",
         ),
-        (FIGURE_8_C, "3 of 5 servers have x=A, but it is not committed: it is from term 1"),
+        (FIGURE_8_C, "3 of 5 servers have x=A, but it isn't committed. It's from term 1"),
         (
             FIGURE_8_D,
-            "S2 deleted x=A. The log of S5 was different. The old entry was never committed, although 3 servers had it.",
+            (
+                "S2 deleted x=A. Its log conflicted with S5's log. The old entry was never committed, even though "
+                "3 servers had it."
+            ),
         ),
     ],
 )
@@ -124,30 +133,31 @@ def without_argument(session):
 
 def test_a_crashed_server_that_has_voted_for_itself_is_no_hope_for_a_candidate():
     assert without_argument(board(f"{TERM_2_TAKEN}; elect S1 with S2 S3 S4")) == (
-        "S1 cannot win term 2, because S3, S4 and S5 had already voted in this term."
+        "S1 can't win term 2 because S3, S4 and S5 already voted in that term."
     )
 
 
 def test_a_crashed_server_with_a_better_log_is_no_hope_for_a_candidate():
     moves = f"{WRITTEN}; crash S1; elect S2 with S3; elect S4; elect S4 with S2 S3 S5"
     assert without_argument(board(moves)) == (
-        "S4 cannot win term 2, because S2 and S3 had already voted in this term. "
-        "It cannot get the vote of S1 either."
+        "S4 can't win term 2 because S2 and S3 already voted in that term. It can't get a vote from S1 either."
     )
 
 
 def test_a_copy_that_commits_nothing_says_how_many_copies_are_missing():
     assert sentence(board(f"{WRITTEN}; copy S1 -> S2")).endswith(
-        "It is not committed yet. S1 knows of 2 copies of entry 1, and needs 3."
+        "It isn't committed yet. S1 has counted 2 copies of entry 1, and it needs 3 in total."
     )
 
 
 def test_a_replacement_does_not_hide_why_an_entry_on_all_servers_is_not_committed():
-    assert sentence(board(OLD_ENTRY_EVERYWHERE)).endswith("term 3, of which it has no entry yet.")
+    assert sentence(board(OLD_ENTRY_EVERYWHERE)).endswith(
+        "term, 3. S1 doesn't have an entry from that term yet."
+    )
 
 
 def test_a_restarted_server_is_said_to_apply_its_entries_again():
-    assert "applies its entries again" in sentence(board(f"{COMMITTED}; crash S1; restart S1"))
+    assert "will apply its entries again" in sentence(board(f"{COMMITTED}; crash S1; restart S1"))
 
 
 def test_a_restarted_server_that_had_applied_nothing_repeats_nothing():
@@ -157,12 +167,12 @@ def test_a_restarted_server_that_had_applied_nothing_repeats_nothing():
 def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
     moment = board(TERM_2_TAKEN).moment
     caption = str(election_forecast(result_of(answers_at(moment)), moment))
-    assert "S1 and S2 must time out more than once" in caption
+    assert "S1 and S2 would have to time out more than once" in caption
 
 
 def test_a_joint_commit_names_both_majorities() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
-    both = "(S1, S2 and S4) of the old list and a majority (S1 and S2) of the new list"
+    both = "(S1, S2 and S4) and a majority of the new ones (S1 and S2) had a copy"
     assert f"counted a majority {both}." in sentence(session)
 
 
@@ -176,4 +186,4 @@ def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:
 
 def test_a_heartbeat_tells_that_it_has_ended_a_candidacy() -> None:
     session = board("elect S1; elect S5 with S2 S3; copy S5 -> S1")
-    assert "S1 gave up its election." in sentence(session)
+    assert "S1 stopped being a candidate." in sentence(session)

@@ -55,13 +55,13 @@ HELD_BATCH = (
 def test_a_request_that_waits_for_the_disk_is_not_called_sent(script, reason, claim):
     session = run(script)
     words = told(session, last_event(session, reason))
-    assert "S1 must wait for its disk" in words
+    assert "S1 has to wait for its disk" in words
     assert claim not in words
 
 
 def test_a_recording_keeps_that_a_request_waits_for_the_disk():
     (because,) = run(HELD_PRE_VOTES).moment.last.because
-    assert "must wait for its disk" in reason_sentence(Reasons().reason(reason_out(because)))
+    assert "has to wait for its disk" in reason_sentence(Reasons().reason(reason_out(because)))
 
 
 @pytest.mark.slow

@@ -78,7 +78,7 @@ def test_only_the_side_of_the_leader_can_commit() -> None:
 
 def test_an_entry_waits_for_the_copies_of_the_rule() -> None:
     world, _ = after("partition S1", "request x=1 to S1", variants=FLEXIBLE)
-    assert str(why_uncommitted(now(world), 2, 1)).endswith("and needs 2.")
+    assert str(why_uncommitted(now(world), 2, 1)).endswith("and it needs 2 in total.")
 
 
 def test_the_sentence_about_a_commit_names_the_copies_of_the_rule() -> None:

@@ -25,7 +25,7 @@ def test_the_announced_server_starts_the_next_election(seed: int) -> None:
         isinstance(h.server.role, Candidate) for h in moment_of(world).state.hosts.values()
     ):
         world.step()
-    assert f"{name(world.branch[len(world.branch) - 1].part)}'s timer" in announced
+    assert f"{name(world.branch[len(world.branch) - 1].part)} will time" in announced
 
 
 def test_heartbeats_in_flight_can_still_reset_the_timers() -> None:

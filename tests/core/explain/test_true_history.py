@@ -53,10 +53,10 @@ def captions(session, reason):
         (f"{WRITTEN}; elect S2 with S3; copy S1 -> S3", "S1 tries to copy x=A to S3"),
         (
             f"{WRITTEN}; copy S1 -> S2; compact S1; request x=B to S1; copy S1 -> S2 S3",
-            "S1 copies x=B to S2, and copies its snapshot and then x=B to S3",
+            "S1 copies x=B to S2 and copies its snapshot and then x=B to S3",
         ),
-        ("elect S4 with S1", "S4 times out, and starts no election"),
-        ("elect S1 with S2 S4", "S1 times out for term 1, and reaches S2"),
+        ("elect S4 with S1", "S4 times out but doesn't start an election"),
+        ("elect S1 with S2 S4", "S1 times out for term 1 and reaches S2"),
     ],
 )
 def test_the_title_of_a_move_says_what_it_did(moves, title):
@@ -69,7 +69,7 @@ def test_the_title_of_a_move_says_what_it_did(moves, title):
     ("move", "caption"),
     [
         ("copy S1 -> S2 S3 up to 1", "S1 sent a heartbeat to S2 and S3."),
-        ("copy S1 -> S2 S4 up to 1", "S1 sent entries to S4, and a heartbeat to S2."),
+        ("copy S1 -> S2 S4 up to 1", "S1 sent entries to S4 and a heartbeat to S2."),
     ],
 )
 def test_a_leader_is_said_to_send_only_the_requests_that_fly(move, caption):
@@ -115,18 +115,18 @@ def repeated_booking():
 
 def test_the_line_of_a_commit_tells_a_skipped_repeat(repeated_booking):
     commits = [text for text in texts(repeated_booking) if "committed" in text and "Kim" in text]
-    assert ["recognized the repeat" in text for text in commits] == [False, True]
+    assert ["detected the duplicate" in text for text in commits] == [False, True]
 
 
 def test_a_booking_is_not_quoted_as_a_command(repeated_booking):
-    assert "sent Kim's booking again" in captions(repeated_booking, RETRY)[0]
+    assert "retried by sending the request" in captions(repeated_booking, RETRY)[0]
 
 
 def test_a_return_to_earlier_members_has_its_own_line():
     session = played(
         ELECTED + "members S1 S2 S3 S4\nrun 100ms\nmembers S1 S2 S3 S4 S5\nrun 200ms\n" * 2
     )
-    assert texts(session).count("S1 set the members to S1, S2, S3 and S4.") == 2
+    assert texts(session).count("S1 set the membership to S1, S2, S3 and S4.") == 2
 
 
 def test_a_split_vote_stands_after_its_candidacies():
@@ -140,7 +140,7 @@ def test_a_split_vote_stands_after_its_candidacies():
 def test_a_refusal_is_explained_by_the_reason_that_the_voter_had():
     session = board(f"{COMMITTED}; elect S2; elect S3 with S1; elect S4; elect S4 with S1")
     assert captions(session, REFUSE_VOTE_ALREADY_VOTED)
-    assert sentence(session).endswith("refuses: it has voted for S3.")
+    assert sentence(session).endswith("for example, votes no because it already voted for S3.")
 
 
 def test_a_refused_pre_vote_is_not_called_a_vote():
@@ -148,12 +148,12 @@ def test_a_refused_pre_vote_is_not_called_a_vote():
         "raft 1\ncluster 3 pre_vote=on\ntimeout S1\nrun 100ms\ncrash S3\nrequest x=1 to S1\n"
         "run 50ms\ncrash S1\nrun 400ms\nrestart S3\ntimeout S3\nrun 30ms"
     )
-    assert "S2 would not vote for S3, because the log of S3 was less up-to-date." in texts(session)
+    assert "S2 said it wouldn't vote for S3 because S3's log was behind." in texts(session)
 
 
 def test_a_client_that_registers_has_not_sent_its_command():
     session = played("raft 1\ncluster 3 sessions=2\nrequest x=1 to S1")
-    assert texts(session)[-1] == "C1 asked S1 for a session, to send x=1."
+    assert texts(session)[-1] == "C1 asked S1 for a session in order to send x=1."
 
 
 def test_a_leader_in_the_minority_is_still_a_leader():
@@ -168,12 +168,16 @@ def test_a_number_of_committed_entries_includes_those_without_a_command():
 
 
 def test_a_commit_tells_equal_commands_apart():
-    assert "for entry 2." in sentence(board(f"{WRITTEN}; request x=A to S1; copy S1 -> S2 S3"))
+    assert "had a copy of entry 2." in sentence(
+        board(f"{WRITTEN}; request x=A to S1; copy S1 -> S2 S3")
+    )
 
 
 def test_a_server_has_the_entries_in_its_snapshot():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S2; compact S2"
-    assert "By then, S1, S2, S3 and S4 had it" in sentence(board(f"{moves}; copy S1 -> S4 up to 1"))
+    assert "At that point, the entry was on S1, S2, S3 and S4" in sentence(
+        board(f"{moves}; copy S1 -> S4 up to 1")
+    )
 
 
 @pytest.mark.parametrize(
@@ -197,7 +201,7 @@ def test_a_caption_about_copies_says_if_the_leader_still_saves(size, disks, wait
 
 def test_the_copy_of_a_learner_is_not_counted():
     session = board(f"{ADDING}; copy S1 -> S4; request x=B to S1; copy S1 -> S4", "4 members=3")
-    assert "A commit needs 2, not counting S4." in captions(session, STORE_ENTRIES)[-1]
+    assert "A commit needs 2 copies, not counting S4." in captions(session, STORE_ENTRIES)[-1]
 
 
 def test_a_commit_needs_a_majority_of_the_members_that_the_leader_knows():
@@ -207,25 +211,25 @@ def test_a_commit_needs_a_majority_of_the_members_that_the_leader_knows():
 
 def test_a_leader_that_leaves_has_committed_its_removal():
     session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3", "3")
-    assert sentence(session).startswith("S1 committed the change of members (#2).")
+    assert sentence(session).startswith("S1 committed the membership change (#2).")
 
 
 def test_each_commit_of_a_change_of_the_members_has_a_line():
     chronicle = texts(board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3"))
     assert {
-        "S1 committed the change of members (#2).",
-        "S1 committed the change of members (#3).",
+        "S1 committed the membership change (#2).",
+        "S1 committed the membership change (#3).",
     } <= {*chronicle}
 
 
 def test_a_leader_that_leaves_is_no_part_of_the_majority():
     session = board(f"{COMMITTED}; members S2 S3; copy S1 -> S2 S3")
-    assert "It counted a majority (S2 and S3)" in sentence(session)
+    assert "It knew a majority (S2 and S3)" in sentence(session)
 
 
 def test_a_move_has_a_result_if_a_response_removes_its_sender():
     session = board(f"{COMMITTED}; members S1 S2; copy S1 -> S2 S3")
-    assert sentence(session).startswith("S1 committed the change of members (#3).")
+    assert sentence(session).startswith("S1 committed the membership change (#3).")
 
 
 def decisions(session, *reasons):
@@ -270,7 +274,7 @@ def test_a_retry_does_not_claim_that_the_server_was_asked_before():
     session = played(
         "raft 1\ncluster 3 machine=seats\ntimeout S1\nrun 60ms\nrequest book Kim to S2\nrun 40ms"
     )
-    assert "Kim tried again, and asked S1 for a seat." in texts(session)
+    assert "Kim tried again by asking S1 for a seat." in texts(session)
 
 
 def test_a_term_has_one_split_vote():
@@ -280,7 +284,7 @@ def test_a_term_has_one_split_vote():
 
 def test_the_commit_of_a_command_does_not_hide_a_change_of_the_members():
     session = board(f"{COMMITTED}; members S1 S2; request x=B to S1; copy S1 -> S2 S3")
-    assert "S1 set the members to S1 and S2." in texts(session)
+    assert "S1 set the membership to S1 and S2." in texts(session)
 
 
 def test_a_late_duplicate_is_no_background_command():
@@ -289,9 +293,9 @@ def test_a_late_duplicate_is_no_background_command():
         + "request x=1 to S1\nhold ClientRequest C1 -> S1\nrun 700ms\nrelease ClientRequest C1 -> S1\nrun 60ms"
     )
     assert texts(session).count("S1 committed x=1.") == 1
-    assert "S1 committed x=1, but recognized the repeat and skipped it." in texts(session)
+    assert "S1 committed x=1 but detected the duplicate and skipped it." in texts(session)
 
 
 def test_a_passenger_is_not_called_it():
     session = played(ELECTED + "request book Roy to S2\nrun 100ms")
-    assert ", and sent Roy's booking to S1" in captions(session, FOLLOW_HINT)[0]
+    assert "and then sent the request there" in captions(session, FOLLOW_HINT)[0]

@@ -104,7 +104,7 @@ def test_a_split_vote_counts_no_vote_of_the_future():
     chronicle.lines(session.moment)
     earlier = moment_after(session.moment, 4)
     assert not split_lines(chronicle, earlier)
-    assert chronicle.lines(earlier)[-1].text == "S1 and S2 competed for the votes."
+    assert chronicle.lines(earlier)[-1].text == "S1 and S2 competed for votes."
 
 
 @pytest.mark.parametrize("is_recorded", [False, True])

@@ -63,13 +63,13 @@ def test_the_chronicle_keeps_the_retry_of_a_lost_command():
 def test_a_side_counts_only_its_running_servers():
     session = played(LED + "crash S3\ncrash S4\npartition S5")
     sizes = {side.size_words for side in stage_state(session.moment).sides}
-    assert sizes == {"2 running", "1 server"}
+    assert sizes == {"2 servers running", "1 server running"}
 
 
 def test_a_side_omits_crashed_servers_while_conclusions_are_hidden():
     session = played(LED + "crash S3\ncrash S4\npartition S5")
     session.spoilers.of_story = lambda: OPEN_QUESTION
-    assert "2 running" in {side.size_words for side in stage_state(session.moment).sides}
+    assert "2 servers running" in {side.size_words for side in stage_state(session.moment).sides}
 
 
 @pytest.mark.parametrize(
@@ -79,9 +79,9 @@ def test_a_side_omits_crashed_servers_while_conclusions_are_hidden():
         (f"{WRITTEN}; crash S1", "no running leader has it"),
         (
             f"{FIGURE_8_C}; restart S5; copy S1 -> S4 S5",
-            "an entry of term 3, and S1 has none yet.",
+            "an entry from term 3, and S1 doesn't have one yet.",
         ),
-        (f"{FIGURE_8_C}; request x=C to S1", "a majority must confirm an entry of term 3."),
+        (f"{FIGURE_8_C}; request x=C to S1", "a majority must acknowledge an entry from term 3."),
     ],
 )
 def test_why_gives_the_reason_for_which_an_entry_is_not_committed(moves, reason):
@@ -104,11 +104,9 @@ def test_a_refused_vote_names_each_last_term_before_the_index():
         "their_term": 1,
     }
     words = reason_sentence(Explanation(REFUSE_VOTE_LOG_BEHIND, values))
-    assert (
-        "S2 ended in term 1 with entry 3, and the log of S1 ended in term 2 with entry 1" in words
-    )
+    assert "ended with entry 3 from term 1, and S1's ended with entry 1" in words
 
 
 @pytest.mark.parametrize("rule", ["entries-match", "back-off"])
 def test_the_index_in_a_rejection_is_not_passed_off_as_figure_2(rule):
-    assert "optional optimization that is not in Figure 2" in RULES[rule].text
+    assert "optimization that isn't in Figure 2" in RULES[rule].text

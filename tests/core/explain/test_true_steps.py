@@ -77,7 +77,7 @@ def test_a_pronoun_does_not_replace_a_possessive():
     caption = step_with(
         why.SEND_TO_LEADER, play(run("cluster 3 reads=lease"), "request get x to S2")
     )
-    assert "S2's own" in caption.headline.sentence
+    assert "If S2 answered from its own" in caption.headline.sentence
 
 
 def test_the_copy_of_a_learner_is_not_counted():
@@ -104,7 +104,7 @@ def test_the_deletion_of_a_committed_entry_is_told_once():
 
 def test_a_read_index_names_the_confirming_majority():
     caption = step_with(extensions.ANSWER_READS, led("request get x to S4 wait", "reads=index"))
-    assert "sent the read index to S4, because a majority (S1, " in caption.headline.sentence
+    assert "sent the read index to S4 because a majority (S1, " in caption.headline.sentence
 
 
 def test_a_committed_entry_differs_from_a_new_one_with_the_same_command():

@@ -53,7 +53,7 @@ def test_a_shared_reason_is_said_once():
     [
         ("crash S1; timeout S2", "disk=0ms", "saved their votes"),
         ("crash S1; timeout S2", "disk=30ms", "are still saving their votes"),
-        ("members S1 S2 S3", "disk=0ms ", "of the old list and a majority"),
+        ("members S1 S2 S3", "disk=0ms ", "and a majority"),
         ("timeout S2", "disk=0ms", "S1 stepped down"),
     ],
 )

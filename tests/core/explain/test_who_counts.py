@@ -95,7 +95,7 @@ def test_a_learner_does_not_confirm_a_read():
     do(world, "partition S1 S4", "request get x to S1")
     while not (fresh := [f for f in flights(world, AppendEntriesResponse, 4) if f.message.round]):
         world.step()
-    assert "S4 did not count" in str(open_decisions(world, fresh[0])[READ].reason())
+    assert "S4 didn't count" in str(open_decisions(world, fresh[0])[READ].reason())
 
 
 @pytest.mark.parametrize("reason", [ASK_PRE_VOTES, COUNT_PRE_VOTE], ids=lambda reason: reason.id)
@@ -109,7 +109,7 @@ def test_pre_votes_are_not_called_votes(reason):
 @pytest.mark.parametrize("text_at", [decision_line, lambda at: event_headline(at).sentence])
 def test_a_candidate_needs_the_votes_of_its_changed_rule(text_at):
     moment = first(led(6, variant="half_of_votes_wins").history, why.COUNT_VOTE)
-    assert "needs 3" in str(text_at(moment))
+    assert "but it takes 3" in str(text_at(moment))
 
 
 def test_why_counts_the_votes_that_a_changed_rule_needs():
@@ -119,7 +119,7 @@ def test_why_counts_the_votes_that_a_changed_rule_needs():
 
 def test_an_entry_waits_for_the_copies_of_an_unsafe_rule():
     session = led(5, "partition S1; request x=1 to S1; run 50ms", "commits: copies >= 2")
-    assert str(why_uncommitted(session.moment, 2, 1)).endswith("and needs 2.")
+    assert str(why_uncommitted(session.moment, 2, 1)).endswith("and it needs 2 in total.")
 
 
 def test_selection_misses_no_majority_that_the_rule_does_not_need():
@@ -128,7 +128,9 @@ def test_selection_misses_no_majority_that_the_rule_does_not_need():
 
 
 def test_the_chronicle_names_a_promotion():
-    assert any("promote S4" in str(line.text) for line in lines(led("4 members=3", PROMOTION)))
+    assert any(
+        "started promoting S4" in str(line.text) for line in lines(led("4 members=3", PROMOTION))
+    )
 
 
 @pytest.mark.parametrize(

@@ -83,7 +83,7 @@ def test_no_sentence_may_call_the_overwrite_harmless():
 @pytest.mark.parametrize("end", ["crash S5", "crash S5; restart S5", "elect S3 with S4 S5"])
 def test_a_former_leader_must_have_had_the_entry(end):
     (violation,) = after(end, COMMIT_IN_TERM_1).violations
-    assert violation.explanation.startswith("S5 was the leader of term 2, but its log did not")
+    assert violation.explanation.startswith("S5 was the leader in term 2, but its log was missing")
 
 
 def test_a_crash_may_lose_an_unsaved_copy():

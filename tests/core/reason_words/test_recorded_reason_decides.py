@@ -37,7 +37,7 @@ def test_a_server_that_has_forgotten_its_leader_in_a_higher_term_has_not_restart
     (told,) = unless_restarted(
         because, session.moment.state.hosts[2], session.branch.records_before(len(session.branch))
     )
-    assert reason_sentence(told).endswith("because a leader could still be working.")
+    assert reason_sentence(told).endswith("because there might still be a working leader.")
 
 
 def test_a_leader_that_keeps_its_role_has_not_won_an_election():
@@ -46,7 +46,7 @@ def test_a_leader_that_keeps_its_role_has_not_won_an_election():
     assert not places_of("S1 won the election of term 3", texts)
     assert "Why?" in places_of("S1 stayed the leader in term 3", texts)
     (violation,) = (it for it in session.violations if "term 3" in str(it.explanation))
-    assert str(violation.explanation).startswith("S1 kept its role")
+    assert str(violation.explanation).startswith("S1 stayed")
 
 
 def test_an_appointed_leader_has_not_won_an_election():
@@ -73,4 +73,4 @@ def test_a_leader_sends_a_read_index_and_the_follower_answers_the_read():
     session = play("reads=index", "timeout S1; run 85ms; request get x to S2; run 80ms")
     told = [headline(it, session.history.naming).sentence for it in session.branch.records()]
     assert "S1 sent the read index to S2." in told
-    assert [it for it in told if "answered" in it] == ["S2 answered 1 read request."]
+    assert [it for it in told if "answered" in it] == ["S2 answered a read request."]

@@ -54,17 +54,17 @@ def test_an_empty_file_is_rejected() -> None:
     [b'{"name": "left-pad", "version": 1}\n', b'{"schema": "ours", "version": 1, "servers": 3}\n'],
 )
 def test_json_files_that_are_not_recordings_are_rejected(data: bytes) -> None:
-    assert_error(read_error_of(data), 1, "this file is not a recording", "raftviz-trace")
+    assert_error(read_error_of(data), 1, "this file isn't a recording", "raftviz-trace")
 
 
 @pytest.mark.parametrize(
     ("data", "words"),
     [
-        (b"raft 1\ncluster 5\n", "the line is not valid JSON"),
+        (b"raft 1\ncluster 5\n", "this line isn't valid JSON"),
         (b"[1, 2]\n", "expected an object"),
         (b'"text"\n', "expected an object"),
         (b"\x89PNG\r\n\x1a\n", "isn't valid UTF-8"),
-        (b"\x00" * 500, "the line is not valid JSON"),
+        (b"\x00" * 500, "this line isn't valid JSON"),
     ],
 )
 def test_files_in_other_formats_are_rejected(data: bytes, words: str) -> None:
@@ -89,7 +89,7 @@ def test_missing_lines_are_reported_if_the_header_contains_the_number_of_events(
     lines = data.splitlines(keepends=True)
 
     assert_error(
-        read_error_of(b"".join(lines[:-4])), len(lines) - 3, "it contains only", "incomplete"
+        read_error_of(b"".join(lines[:-4])), len(lines) - 3, "it only contains", "incomplete"
     )
 
 
@@ -111,7 +111,7 @@ def test_more_events_than_the_number_in_the_header_are_reported() -> None:
         (state(voted_for="S9"), "unknown server “S9”"),
         (state(role="candidate", granted=["S1", "S7"]), "unknown server “S7”"),
         (send(to="S8"), "“S8”"),
-        (send(to="S1"), "from one server to another server"),
+        (send(to="S1"), "between two different servers"),
         ({"kind": "act", "act": "crash S7", "time_us": 0}, "unknown server S7"),
         ({"kind": "act", "act": "explode S1", "time_us": 0}, "unknown action “explode”"),
     ],
@@ -127,7 +127,7 @@ def test_the_error_message_suggests_the_correct_name_of_a_server() -> None:
 
 def test_an_event_before_the_previous_event_is_reported() -> None:
     error = read_error(event(time_us=5000), event(time_us=4999))
-    assert_error(error, 3, "before the previous event, which happened at 5.000 ms")
+    assert_error(error, 3, "earlier than the previous event's (5.000 ms)")
     assert "field “time_us”" in error.message
 
 
@@ -147,7 +147,7 @@ def test_the_delivery_of_an_unknown_message_is_reported() -> None:
     assert_error(
         read_error(send(), arrival),
         3,
-        "no message with the id “a7” is in flight",
+        "no message with ID “a7” is in flight",
     )
 
 
@@ -156,8 +156,8 @@ def test_the_second_delivery_of_a_message_is_reported() -> None:
     assert_error(
         read_error(send(), arrival, arrival),
         4,
-        "no message with the id “1” is in flight",
-        "no message with the id “1” is in flight",
+        "no message with ID “1” is in flight",
+        "no message with ID “1” is in flight",
     )
 
 
@@ -166,18 +166,18 @@ def test_two_messages_with_the_same_id_are_reported() -> None:
 
 
 def test_a_message_that_arrives_before_it_is_sent_is_reported() -> None:
-    assert_error(read_error(send(50, arrives_us=49)), 2, "cannot arrive before 0.05ms")
+    assert_error(read_error(send(50, arrives_us=49)), 2, "can't arrive before 0.05ms")
 
 
 @pytest.mark.parametrize(
     ("arrival", "words"),
     [
         ({"part": "S3"}, "the message was sent to S2"),
-        ({"message": {"id": 1, "to": "S3"}}, "“to” is “S3” in this line"),
+        ({"message": {"id": 1, "to": "S3"}}, "“to” is “S3” on this line"),
         ({"message": {"id": 1, "type": "AppendEntries"}}, "it was “RequestVote” when"),
         (
             {"message": {"id": 1, **VOTE, "term": 2}},
-            "have changed since the message was sent",
+            "have changed since it was sent",
         ),
     ],
 )
@@ -202,8 +202,8 @@ def test_a_message_that_changes_between_sending_and_delivery_is_reported(
             {"log": {"entries": [[1, 1, "x=1"]]}, "last_log_index": 4, "last_log_term": 1},
             "ends with",
         ),
-        ({"last_log_index": 4}, "“last_log_term” is missing"),
-        ({"durable": "oldest write"}, "no unfinished disk write"),
+        ({"last_log_index": 4}, "“last_log_term” field is missing"),
+        ({"durable": "oldest write"}, "doesn't have one"),
         ({"backlog": [9]}, "message “9”"),
         ({"machine": {"x": 1}}, "expected a string"),
         ({"curent_term": 1}, "unknown field “curent_term”. Did you mean “current_term”?"),
@@ -221,13 +221,13 @@ def test_an_impossible_state_is_reported(fields: JsonObject, words: str) -> None
             {"kind": "branch", "branch": 1, "parent": 0, "fork": 9},
             "no earlier line contains event 8",
         ),
-        ({"kind": "branch", "branch": 0, "parent": 0, "fork": 0}, "branch 0 cannot have"),
+        ({"kind": "branch", "branch": 0, "parent": 0, "fork": 0}, "branch 0 can't have"),
         (event(branch=4), "unknown branch 4"),
         ({"kind": "start", "part": "S1", "state": {}}, "before the first event"),
         ({"kind": "happen", "time_us": 0}, "“start”, “branch”, “deliver”"),
-        ({"time_us": 0}, "“kind” is missing"),
-        ({"kind": "note", "part": "S1"}, "“time_us” is missing"),
-        ({"kind": "timeout", "time_us": 0}, "“part” is missing"),
+        ({"time_us": 0}, "“kind” field is missing"),
+        ({"kind": "note", "part": "S1"}, "“time_us” field is missing"),
+        ({"kind": "timeout", "time_us": 0}, "“part” field is missing"),
     ],
 )
 def test_an_invalid_line_is_reported(line: JsonObject, words: str) -> None:
@@ -292,7 +292,7 @@ def test_nan_and_infinity_are_rejected(word: str) -> None:
     assert_error(
         read_error(f'{{"kind":"note","part":"S1","time_us":{word}}}'),
         2,
-        f"{word} is not a valid JSON number",
+        f"{word} isn't a valid JSON number",
     )
 
 

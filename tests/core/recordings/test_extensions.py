@@ -216,7 +216,7 @@ def test_null_removes_a_server_that_the_leader_no_longer_replicates_to() -> None
             "[command, client, serial number]",
         ),
         ({"role": "leader", "tasks": {"rounds": [[1]]}}, "two numbers"),
-        ({"role": "leader", "tasks": {"transfer": {}}}, "“target” is missing"),
+        ({"role": "leader", "tasks": {"transfer": {}}}, "“target” field is missing"),
         ({"role": "leader", "tasks": {"lease_until": -2}}, "from -1"),
     ],
 )

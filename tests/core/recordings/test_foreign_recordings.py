@@ -48,7 +48,7 @@ def test_the_included_recording_shows_a_server_that_votes_twice() -> None:
     assert found.title == "A vote that was forgotten"
     assert found.violated_properties == ["vote_once", "election_safety"]
     assert found.violations[0].explanation == (
-        "beta voted for alpha in term 1, and then voted for gamma in the same term."
+        "beta voted for alpha in term 1 and then voted for gamma in the same term."
     )
 
 

@@ -73,7 +73,7 @@ class TestContents:
         assert len(set(texts)) == len(texts) == sum(len(chapter.rules) for chapter in CHAPTERS)
 
     def test_missing_source_code_is_reported(self) -> None:
-        with pytest.raises(SourceMissingError, match="does not contain the file"):
+        with pytest.raises(SourceMissingError, match="doesn't include the file"):
             source_of(_from_nowhere())
 
 
@@ -142,4 +142,4 @@ class TestRulesOfEvents:
 
 
 def test_the_rule_for_earlier_terms_also_says_when_to_commit() -> None:
-    assert "commit that entry and all entries before it" in RULES["own-term-only"].text
+    assert "commit that entry and everything before it" in RULES["own-term-only"].text

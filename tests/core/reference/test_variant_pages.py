@@ -159,12 +159,12 @@ def test_the_page_of_a_violation_names_the_enabled_bugs() -> None:
 @pytest.mark.parametrize(
     ("name", "claim"),
     [
-        ("commit_needs_all", "breaks only progress:"),
-        ("vote_needs_better_log", "breaks only progress:"),
+        ("commit_needs_all", "breaks progress but not safety:"),
+        ("vote_needs_better_log", "breaks progress but not safety:"),
         ("vote_saved_before_term", "breaks safety:"),
         ("snapshot_clears_log", "breaks safety:"),
         ("even_majority", "breaks safety if the members"),
-        ("vote_despite_leader", "lease. Otherwise, it breaks only progress"),
+        ("vote_despite_leader", "lease. Otherwise, it only hurts progress"),
     ],
 )
 def test_a_page_says_whether_the_bug_breaks_safety(name: str, claim: str) -> None:

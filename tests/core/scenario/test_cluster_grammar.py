@@ -122,7 +122,7 @@ def test_parsing_the_text_of_the_settings_returns_the_same_settings(of: Settings
 def test_a_probability_of_1_needs_a_unit(key: str) -> None:
     for text in ("0", "0.01", "1%", "100%"):
         parse_scenario(f"raft 1\ncluster 3 {key}={text}")
-    with pytest.raises(ScriptError, match="“1” has no unit"):
+    with pytest.raises(ScriptError, match="“1” needs a percent sign"):
         parse_scenario(f"raft 1\ncluster 3 {key}=1")
 
 

@@ -108,7 +108,7 @@ def test_the_warning_says_that_the_counter_only_reads_for_other_commands() -> No
 
 
 def test_a_valid_command_that_a_person_mistypes_is_not_called_unknown() -> None:
-    with pytest.raises(ScriptError, match="looks mistyped"):
+    with pytest.raises(ScriptError, match="seems to have a typo"):
         act_from_text("request x==1", 3, "map")
 
 

@@ -139,5 +139,5 @@ class TestHostile:
             parse_scenario(f"{HEAD}cluster 1\nrun 1ms\n{branches}")
 
     def test_a_branch_cannot_start_after_the_end_of_its_parent(self) -> None:
-        with pytest.raises(ScriptError, match="“main” already ends at 5ms"):
+        with pytest.raises(ScriptError, match="“main” ends at 5ms"):
             played('cluster 1\nrun 5ms\nbranch "b" from "main" at 5000s\n')

@@ -41,10 +41,10 @@ def test_the_error_for_a_misspelt_action_suggests_the_correct_name(word: str) ->
 @pytest.mark.parametrize(
     ("data", "words"),
     [
-        (b"\x89PNG\r\n\x1a\n\x00\x00", "this file is not a scenario"),
-        (b"\x7fELF\x02\x01\x01\x00", "this file is not a scenario"),
+        (b"\x89PNG\r\n\x1a\n\x00\x00", "this file isn't a scenario"),
+        (b"\x7fELF\x02\x01\x01\x00", "this file isn't a scenario"),
         (b"raft 1\ncluster 5\n\xff\xfe\x02", "line 3, column 1: this line isn't valid UTF-8"),
-        (b"raft 1\0", "this file is not a scenario"),
+        (b"raft 1\0", "this file isn't a scenario"),
         (b"#" * (MAX_SIZE + 1), "the file is too large for a scenario"),
     ],
 )
@@ -65,15 +65,15 @@ def test_a_scenario_can_have_a_byte_order_mark_and_windows_line_endings() -> Non
 @pytest.mark.parametrize(
     ("text", "line", "words"),
     [
-        ("cluster 5\nrun 2s\nat 1s crash S1", 4, "the time 1000ms is in the past"),
-        ('cluster 5\ncrash leader as "x"', 3, "the name “x” cannot be given to a server: "),
-        ("cluster 5\nexpect crashed(3)", 3, "“crashed” needs a server"),
+        ("cluster 5\nrun 2s\nat 1s crash S1", 4, "1000ms is in the past"),
+        ('cluster 5\ncrash leader as "x"', 3, "can't give a server the name “x”: "),
+        ("cluster 5\nexpect crashed(3)", 3, "“crashed” expects a server"),
         (
             'cluster 5\nrun 1s\nbranch "b" from "main" at 2s',
             4,
-            "“main” already ends at 1000ms",
+            "“main” ends at 1000ms",
         ),
-        ('cluster 5\nlook "main" at 1ms\nend', 3, "“main” already ends at 0ms"),
+        ('cluster 5\nlook "main" at 1ms\nend', 3, "“main” ends at 0ms"),
     ],
 )
 def test_an_error_during_playback_has_a_line_number(text: str, line: int, words: str) -> None:
@@ -91,7 +91,7 @@ def test_a_false_expectation_is_a_failure_but_the_scenario_continues() -> None:
     )
     assert [failure.line for failure in player.failures] == [3, 4]
     assert player.failures[0].sentence == "the condition “leader” isn't true"
-    assert player.failures[1].sentence.endswith("did not hold within 1us")
+    assert player.failures[1].sentence.endswith("didn't become true within 1us")
     assert player.world.time_us == 1_000_001
 
 

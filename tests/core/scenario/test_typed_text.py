@@ -50,7 +50,7 @@ def test_an_ambiguous_number_causes_an_error_with_both_meanings(
     typed: str, forms: list[str]
 ) -> None:
     assert spellings(typed) == forms
-    with pytest.raises(TypedTextError, match=f"can mean {' or '.join(forms)}"):
+    with pytest.raises(TypedTextError, match=f"could mean {' or '.join(forms)}"):
         duration_us(typed, "ms")
 
 
@@ -174,7 +174,7 @@ def test_a_decimal_comma_in_a_scenario_is_an_error_with_the_correct_form(
 
 @pytest.mark.parametrize("typed", ["‘One’", "“One", "One"])
 def test_the_error_for_a_name_without_quotation_marks_shows_the_correct_form(typed: str) -> None:
-    with pytest.raises(ScriptError, match='such as "One"'):
+    with pytest.raises(ScriptError, match='as in "One"'):
         parse_scenario(f"raft 1\ntitle {typed}\ncluster 3")
 
 

@@ -49,9 +49,9 @@ def test_the_client_gets_its_result(fault, clock):
 @pytest.mark.parametrize(
     ("fault", "words"),
     [
-        ("crash S1", "C1 got no result, and asked S2. S2 appended"),
-        (LOST_RESULT, "C1 got no result, and asked S1 again."),
-        (NO_MAJORITY, "asked S5. C1 was redirected to S1."),
+        ("crash S1", "C1 didn't get a result and then tried S2. S2 appended"),
+        (LOST_RESULT, "C1 didn't get a result and then tried S1 again."),
+        (NO_MAJORITY, "then tried S5. C1 was redirected to S1."),
         ("crash S1; whiteboard off", "C1 still had no result"),
     ],
 )

@@ -329,7 +329,7 @@ def test_an_action_before_the_start_of_an_empty_branch_happens_at_the_displayed_
 def test_an_action_on_an_unknown_server_is_an_error_and_creates_no_branch() -> None:
     session = simulated()
     session.seek(ms(500))
-    with pytest.raises(ActionError, match="there is no server S9"):
+    with pytest.raises(ActionError, match="there's no S9"):
         session.dispatch(act_from_text("crash S9", 9))
     assert len(session.history.branches) == 1
     assert session.branch is session.history.root

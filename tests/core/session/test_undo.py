@@ -187,7 +187,7 @@ class TestBranches:
 
     def test_a_branch_cannot_have_the_name_of_another_branch(self, lessons: Desk) -> None:
         lessons.session.open_branch("what if")
-        with pytest.raises(EditError, match="“main” is already used"):
+        with pytest.raises(EditError, match="“main” is already taken"):
             edit_branch_label(lessons.session, lessons.session.branch, BranchLabel("main"))
 
     @pytest.mark.parametrize("name", ["", "  ", "x" * 61, 'say "no"', "a\0b"])

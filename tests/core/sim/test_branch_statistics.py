@@ -150,7 +150,7 @@ def test_a_condition_is_recalculated_for_an_earlier_event_or_another_branch() ->
     [
         ("split_vote >= 3", "Did you mean “split_votes”"),
         ("overwriten(3)", "Did you mean “overwritten”"),
-        ("overwritten() > 1", "“overwritten” needs 1 argument"),
+        ("overwritten() > 1", "“overwritten” takes 1 argument"),
     ],
 )
 def test_a_misspelt_function_in_a_condition_is_an_error(text: str, words: str) -> None:

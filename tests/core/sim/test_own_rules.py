@@ -71,7 +71,7 @@ def test_the_explanation_of_a_wrong_vote_names_the_wrong_rule() -> None:
     assert "may_vote" in wrong
     assert "True" in wrong
     assert "False" in wrong
-    assert not any("had not voted" in other for other in others)
+    assert not any("hadn't voted" in other for other in others)
 
 
 def test_the_explanation_of_a_wrong_commit_index_names_the_wrong_rule() -> None:
@@ -92,4 +92,4 @@ def test_a_correct_rule_keeps_the_usual_explanation() -> None:
         for record in world.branch.records()
         for because in record.because
     )
-    assert any("had not voted" in told for told in explanations(world, GRANT_VOTE))
+    assert any("hadn't voted" in told for told in explanations(world, GRANT_VOTE))

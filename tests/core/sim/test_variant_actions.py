@@ -73,7 +73,7 @@ def test_a_variant_in_the_first_lines_of_a_scenario_changes_the_simulation() -> 
             9,
         ),
         ("cluster 3\nvariant zzz", "unknown variant “zzz”", 3, 9),
-        ("cluster 3\nvariant", "expected a variant, such as commit_any_term", 3, 8),
+        ("cluster 3\nvariant", "expected a variant, such as “commit_any_term”", 3, 8),
         (f"cluster 3\nvariant {ONE}\nvariant {ONE}", "is already enabled", 4, 9),
         (
             f"cluster 3\nvariant vote_not_persisted\nvariant {RIVAL}",
@@ -82,8 +82,8 @@ def test_a_variant_in_the_first_lines_of_a_scenario_changes_the_simulation() -> 
             9,
         ),
         (f"variant {ONE}", "the “cluster” line is missing", 2, 1),
-        (f"cluster 3\nrun 1s\nvariant {ONE}", "must come before the first action", 4, 1),
-        (f"cluster 3\nvariant {ONE} on", "after the end of the statement", 3, 27),
+        (f"cluster 3\nrun 1s\nvariant {ONE}", "must come before any actions", 4, 1),
+        (f"cluster 3\nvariant {ONE} on", "at the end of the statement", 3, 27),
         ("cluster 3\nvariant-on zzz", "unknown variant “zzz”", 3, 12),
     ],
 )

@@ -82,13 +82,13 @@ def test_a_leader_stores_more_commands_than_there_are_named_clients():
     ("move", "cause"),
     [
         ("elect S1", "S1 is a leader"),
-        ("elect S2 with S2", "no requests to itself"),
-        ("reach S2 -> S3", "S2 is not a candidate"),
-        ("copy S2 -> S3", "S2 is not a leader"),
+        ("elect S2 with S2", "doesn't send requests to itself"),
+        ("reach S2 -> S3", "S2 isn't a candidate"),
+        ("copy S2 -> S3", "S2 isn't a leader"),
         ("copy S1 -> S2 S5", "S5 has crashed"),
         ("copy S1 -> S4", "the link from S1 to S4 is cut"),
-        ("request x=B to S2", "only a leader stores commands"),
-        ("option pre_vote on", "PreVote measures time"),
+        ("request x=B to S2", "only leaders accept commands"),
+        ("option pre_vote on", "PreVote depends on time"),
         ("whiteboard on", "already on"),
     ],
 )
@@ -102,7 +102,7 @@ def test_an_impossible_move_names_its_cause_and_changes_nothing(move, cause):
 
 def test_a_disk_that_needs_no_time_cannot_hold_a_write():
     session = board(f"{WRITTEN}; copy S1 -> S2 but hold write", "5 disk=0")
-    assert "no write can be held" in session.moment.last.event.note
+    assert "no write to hold" in session.moment.last.event.note
 
 
 @pytest.mark.long

@@ -80,7 +80,7 @@ def test_lines_that_are_left_out_can_contain_a_shutdown(account, between, kind):
 
 
 def test_a_removal_in_an_excerpt_can_be_an_old_one(report):
-    assert "b2 was removed from the cluster, at this time or earlier." in report(
+    assert "b2 was removed from the cluster at this time or earlier." in report(
         at(1, "removed member b2 from cluster c0", "etcdserver/membership")
     )
 

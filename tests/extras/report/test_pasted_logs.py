@@ -176,7 +176,7 @@ def test_a_panic_is_reported_if_the_roles_fit_no_single_server(tmp_path, others)
 )
 def test_an_excerpt_that_begins_with_the_loss_of_the_role_tells_it(tmp_path, program, line):
     (told,) = LogReport(account_of(tmp_path, program, line)).sentences()
-    assert "lost the role" in told.text
+    assert "was no longer" in told.text
 
 
 @pytest.mark.parametrize(

@@ -119,7 +119,7 @@ def test_a_safe_change_violates_only_the_property_that_restates_rafts_rule(chang
 def test_a_restart_does_not_claim_what_the_server_has_never_saved(change):
     session = board(f"{BOOKED}; crash S2; restart S2", f"3\nvariant {change}")
     assert reason_sentence(session.moment.last.because[0]).startswith(
-        "S2 restarted with what its disk had."
+        "S2 restarted with what was on its disk."
     )
 
 

@@ -92,11 +92,11 @@ def test_two_bugs_exclude_each_other_only_if_they_change_the_same_rule() -> None
 @pytest.mark.parametrize(
     ("variant", "situation"),
     [
-        ("timer_reset_by_anyone", "vote"),
+        ("timer_reset_by_anyone", "Voting no"),
         ("same_timeout_again", "starts an election"),
         ("one_follower_is_enough", "CheckQuorum"),
         ("pipeline_unchecked", "previous entry"),
-        ("heartbeats_one_by_one", "unconfirmed entries"),
+        ("heartbeats_one_by_one", "unacknowledged entries"),
         ("vote_reset_in_term", "leader"),
         ("one_copy_of_own_term", "majority"),
         ("more_votes_than_refusals", "response"),

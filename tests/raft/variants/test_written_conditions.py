@@ -119,27 +119,27 @@ def test_the_tree_contains_neither_pairs_nor_fractions() -> None:
         ("votes > copies", "at character 9: unknown name “copies”"),
         ("votes + 1", "at character 1: “votes + 1” is a number, but a condition must be true"),
         ("true and votes", "at character 10: “votes” is a number"),
-        ("1 + (votes > 1) > 1", "at character 6: “votes > 1” is not a number"),
-        ("votes > > 2", "at character 9: cannot read the condition"),
+        ("1 + (votes > 1) > 1", "at character 6: “votes > 1” isn't a number"),
+        ("votes > > 2", "at character 9: can't read the condition"),
         ("", "can't read the condition"),
         ("votes > 1\0", "can't read the condition"),
         ("(" * 400, "can't read the condition"),
         ("votes > 1e400", "at character 9: this number has more than 9 digits"),
         ("votes > 1e-300", "more than 9 digits"),
-        ("votes > 9 ** 9", "is not allowed"),
-        ("votes in (1, 2)", "is not allowed"),
-        ("(votes, 1) > 2", "is not allowed"),
-        ("votes.real > 1", "is not allowed"),
+        ("votes > 9 ** 9", "isn't allowed"),
+        ("votes in (1, 2)", "isn't allowed"),
+        ("(votes, 1) > 2", "isn't allowed"),
+        ("votes.real > 1", "isn't allowed"),
         ("votes % servers > 1", "at character 9: “%” needs a constant whole number above 0"),
         ("votes % 0 > 1", "“%” needs a constant"),
         ("votes > min(2)", "“min” needs at least two numbers"),
         ("votes > ceil()", "“ceil” needs one number"),
         ("votes > majorty", "Did you mean “majority”?"),
-        ("votes > servers / 2 // majority", "“//” divides"),
+        ("votes > servers / 2 // majority", "“//” means division"),
         ("votes > 1; votes > 2", "can't read the condition"),
-        ("args.votes > 1", "is not allowed"),
-        ("print(1)", "is not allowed"),
-        ("votes > 'a'", "is not allowed"),
+        ("args.votes > 1", "isn't allowed"),
+        ("print(1)", "isn't allowed"),
+        ("votes > 'a'", "isn't allowed"),
     ],
 )
 def test_an_error_names_the_place_and_the_possible_names(text: str, message: str) -> None:
@@ -199,7 +199,7 @@ def test_up_to_date_sees_both_logs_and_the_commit_index(commit: int, *, is_grant
 def test_a_candidate_can_win_with_its_own_vote() -> None:
     after = step(cluster_with("wins: votes >= 1"), candidate(4), Persisted(4, 0))
     assert isinstance(after.server.role, Leader)
-    assert "without the votes of a majority" in reason_sentence(after.because[0])
+    assert "without a majority of the votes" in reason_sentence(after.because[0])
 
 
 def test_wins_must_hold_for_the_old_and_the_new_members() -> None:
@@ -263,10 +263,15 @@ def test_a_leader_commits_the_highest_index_at_which_the_condition_holds(
 @pytest.mark.parametrize(
     ("change", "before", "message", "words"),
     [
-        ("follows: false", server(4), append(4), "the term 4 of this leader was not old"),
-        ("matches: false", server(4, (1,)), append(4, (1, 1)), "although their logs matched"),
-        ("wins: votes == 3", candidate(4), vote(4), "needs more votes under its changed rule"),
-        ("commits: false", leader(4, (4,)), append_success(4, 1), "changed rule does not allow"),
+        ("follows: false", server(4), append(4), "even though S2's term (4) wasn't stale"),
+        ("matches: false", server(4, (1,)), append(4, (1, 1)), "even though the two logs matched"),
+        (
+            "wins: votes == 3",
+            candidate(4),
+            vote(4),
+            "but it takes more votes under its changed rule",
+        ),
+        ("commits: false", leader(4, (4,)), append_success(4, 1), "changed rule doesn't allow"),
     ],
 )
 def test_a_refusal_by_a_condition_has_a_true_reason(

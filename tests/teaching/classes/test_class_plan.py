@@ -84,11 +84,11 @@ def test_slides_that_were_written_by_hand_keep_their_text() -> None:
     ("setting", "cause"),
     [
         ("scenario: gone", "gone"),
-        ("scenario: ../outside", "not beside the class plan"),
+        ("scenario: ../outside", "isn't in the class plan's folder"),
         ("scenario: leader-crashes\n  panels: lgos", "lgos"),
         ("scenario: leader-crashes\n  at: soon", "time"),
         ("scenario: leader-crashes\n  select: S", "server"),
-        ("scenario: leader-crashes\n  until: any_violation", "does not become true"),
+        ("scenario: leader-crashes\n  until: any_violation", "never becomes true"),
         ("panels: logs", "scenario: NAME"),
     ],
 )

@@ -69,7 +69,7 @@ CLAIMS = {
         "(d)": 'S5.term == 5 and copies("x=B") == 0',
     },
     "Reserve: Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
-    "A repeated request": {
+    "A duplicate request": {
         "two seats": 'S2.last_log_index == 2 and S3.last_log_index == 2 and value(S1, "seat 2") == "Bob"'
     },
     "Bob asks a new leader": {"one seat": 'entry(S2, 2).is_repeated and received("seat 1")'},
@@ -120,7 +120,7 @@ CLAIMS = {
 FIGURE_8 = ["Figure 8: Leaders crash", "Reserve: Figure 8: Another ending"]
 LOST = "Reserve: Messages get lost"
 CLIENTS = [
-    "A repeated request",
+    "A duplicate request",
     "Bob asks a new leader",
     "A stale read",
     "A majority confirms the leader",
@@ -192,14 +192,14 @@ def test_only_the_slides_with_a_bug_violate_a_property():
     for slide in slides.values():
         slide.restore(slide.stops[-1])
     assert [title for title, slide in slides.items() if slide.session.violations] == [
-        "Why servers must agree", "A repeated request", "A stale read", "A new server replaces an old one",
+        "Why servers must agree", "A duplicate request", "A stale read", "A new server replaces an old one",
     ]  # fmt: skip
 
 
 @pytest.mark.parametrize(
     ("title", "name"),
     [
-        ("A repeated request", "two seats"),
+        ("A duplicate request", "two seats"),
         ("A stale read", "stale"),
         ("A new server replaces an old one", "switch"),
     ],

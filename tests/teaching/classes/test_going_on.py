@@ -47,7 +47,7 @@ def test_each_step_of_an_isolated_follower_names_its_new_term(start):
     told = sentences(what_if(start, "partition S2"))
     for term, sentence in zip((2, 3), told, strict=True):
         assert sentence.startswith("S2")
-        assert f"in term {term}" in sentence
+        assert f"for term {term}" in sentence
 
 
 @pytest.mark.parametrize("mishap", ["request", "response"])
@@ -64,7 +64,7 @@ def test_all_lost_messages_of_a_move_are_told(mishap):
 def test_a_read_at_a_follower_names_the_leader_and_the_risk(reads, copies, risk):
     booked = "; ".join([BOARD, BOOK, *copies * ["copy S1 -> S2 S3"]])
     sentence = headline(what_if(booked, "request get to S2", f"machine=seats reads={reads}"))
-    assert "the leader S1" in sentence
+    assert "the leader, S1" in sentence
     assert sentence.endswith(risk.format(me="S2", entries="Ann's booking"))
 
 
@@ -175,7 +175,7 @@ def test_each_rejection_and_each_lower_next_index_is_a_step():
     start = f"{BOARD}; request x=1 to S1; request x=2 to S1; copy S1 -> S2 S3 S5"
     told = sentences(what_if(start, "crash S1; elect S2 with S3 S5", "skip_terms=off"))
     deeds = [" ".join(sentence.split()[:2]) for sentence in told]
-    assert deeds == ["S4 rejected", "S2 went", "S4 rejected", "S2 went", "S4 appended"]
+    assert deeds == ["S4 was", "S4's log", "S4 was", "S4's log", "S4 appended"]
 
 
 STALE = "partition S1 S2; elect S3 with S4 S5; request x=2 to S1 wait; copy S1 -> S2"
@@ -240,7 +240,7 @@ def test_the_oracle_refutes_a_wrong_promise(sentence):
 
 @pytest.mark.parametrize(
     ("members", "words"),
-    [("S2 S3 S4 S5", "removes the voter S1"), ("S1 S2 S3", "starts joint consensus")],
+    [("S2 S3 S4 S5", "removes voter S1"), ("S1 S2 S3", "starts joint consensus")],
 )
 def test_a_change_of_the_members_is_told_by_its_content(members, words):
     detour = what_if(COMMITTED, f"members {members}")

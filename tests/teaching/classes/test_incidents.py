@@ -38,20 +38,20 @@ def outcome(now: Moment, incident) -> str:
 @pytest.mark.parametrize(
     ("servers", "incident", "words"),
     [
-        (3, OUTAGE, "leads."),
-        (4, TIE, "2 to 2. A later timeout decided."),
+        (3, OUTAGE, "is the leader."),
+        (4, TIE, "2 to 2. A later election produced a leader."),
         (5, TIE, "Only one could win"),
         (3, ONE_COPY, "Ann's booking survived."),
-        (2, ONE_COPY, "Ann still waits."),
+        (2, ONE_COPY, "Ann is still waiting."),
         (5, MAJORITY, "Ann's booking survived."),
-        (3, RETRY, "Ann has one seat"),
+        (3, RETRY, "Ann got just one seat"),
         (
             3,
             OLD_READ,
-            "has not reached S1. Ann has a ticket for seat 1. Ann still waits for the result of a read.",
+            "hasn't reached S1. Ann got a ticket for seat 1. Ann is still waiting for a read to finish.",
         ),
         (3, LATE_COPY, "didn't change"),
-        (3, LATE_SNAPSHOT, "has not changed the log of S3"),
+        (3, LATE_SNAPSHOT, "didn't change S3's log"),
     ],
 )
 def test_the_outcome_in_a_fresh_cluster(
@@ -70,22 +70,22 @@ def test_a_leader_that_stays_in_a_higher_term_has_not_stepped_down(bug: str) -> 
 
 
 def test_without_sessions_a_repetition_takes_two_seats() -> None:
-    assert "has 2 seats" in outcome(end_of(f"{BOOKING}variant-on no_sessions"), RETRY)
+    assert "got 2 seats" in outcome(end_of(f"{BOOKING}variant-on no_sessions"), RETRY)
 
 
 def test_a_passenger_whose_ticket_is_already_lost_is_the_one_who_retries() -> None:
     now = end_of(f"{BOOKING}copy S1 -> S2 S3 but lose result")
     assert outcome(now, RETRY).endswith(
-        "leads. Bob has one seat, because the repeated booking is skipped."
+        "is the leader. Bob got just one seat because the duplicate booking was skipped."
     )
 
 
 def test_a_retry_finds_a_new_leader_although_the_slide_has_a_bare_majority() -> None:
-    assert "Bob has one seat" in outcome(end_of(f"{BOOKING}crash S4\ncrash S5"), RETRY)
+    assert "Bob got just one seat" in outcome(end_of(f"{BOOKING}crash S4\ncrash S5"), RETRY)
 
 
 def test_an_impossible_incident_says_why() -> None:
-    with pytest.raises(ImpossibleIncidentError, match="cannot elect a leader"):
+    with pytest.raises(ImpossibleIncidentError, match="can't elect a leader"):
         outcome(end_of(f"{BOOKING}crash S1\ncrash S2\ncrash S3"), LATE_COPY)
 
 
@@ -120,7 +120,7 @@ def test_a_compacted_repetition_takes_no_seat() -> None:
     now = fresh_cluster(
         end_of("", "snapshot_every=1 no_op=off").history.settings, 5, is_whiteboard=False
     )
-    assert "Ann has one seat" in outcome(now, RETRY)
+    assert "Ann got just one seat" in outcome(now, RETRY)
 
 
 def test_a_copy_that_never_arrives_ends_the_wait() -> None:
@@ -128,7 +128,7 @@ def test_a_copy_that_never_arrives_ends_the_wait() -> None:
     run = Recovery(now)
     run.write()
     run.play("S2 crashes", Crash(2))
-    with pytest.raises(ImpossibleIncidentError, match="too few followers"):
+    with pytest.raises(ImpossibleIncidentError, match="can't reach enough followers"):
         copy_unconfirmed(run, run.waiting[0], (2, 3, 4, 5))
 
 
@@ -137,7 +137,7 @@ def test_a_copy_that_never_arrives_ends_the_wait() -> None:
 )
 def test_a_read_at_the_old_leader_is_a_harm_only_if_it_is_stale(bug, harms) -> None:
     run = Recovery(end_of(f"{BOOKING}copy S1 -> S2 S3\n{bug}", "no_op=off reads=index"))
-    assert OLD_READ.play(run).count("outdated") == len(harms)
+    assert OLD_READ.play(run).count("stale") == len(harms)
     assert run.harms == harms
 
 
@@ -168,7 +168,7 @@ def check_requests(now: Moment) -> None:
             is_woken = isinstance(act, Wake) and not (act.waits and act.target is None)
             retries += record.has(client.RETRY) if record.part in senders else is_woken
         assert writes <= incident.title.count("write"), incident.title
-        assert retries <= incident.title.count("retried"), incident.title
+        assert retries <= incident.title.count("with"), incident.title
 
 
 def test_with_the_clock_the_client_of_a_story_does_not_retry_by_itself() -> None:

@@ -229,7 +229,7 @@ def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
 def test_no_slide_draws_the_indexes_that_it_does_not_explain():
     slides = (slide for slide in slides_of(*CLASSES[:2]) if slide.stops)
     drawn = [it for it in slides if "indexes" in prepared(it).session.moment.secrecy.details]
-    assert [slide.title for slide in drawn] == ["The leader repairs the log"]
+    assert [slide.title for slide in drawn] == ["The leader repairs the logs"]
     assert "(nextIndex)" in prepared(drawn[0]).stops[0].sentence
 
 

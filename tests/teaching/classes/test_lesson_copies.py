@@ -78,6 +78,6 @@ def test_a_slide_can_be_typed_below_the_copies():
 
 def test_a_note_among_the_copies_is_refused():
     text = f"{saved()}\nMy note.\n"
-    with pytest.raises(ScriptError, match="belongs to no slide") as error:
+    with pytest.raises(ScriptError, match="isn't part of any slide") as error:
         read(text)
     assert error.value.line == text.count("\n")

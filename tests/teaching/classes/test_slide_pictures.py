@@ -86,7 +86,7 @@ class TestThePlan:
         (fault,) = check_plan(plan, set(), tmp_path)
         assert (fault.line, fault.sentence) == (
             6,
-            "“a.pdf”: there is no page 4; the last page is 3",
+            "“a.pdf”: there's no page 4. The last page is 3",
         )
 
     @pytest.mark.parametrize(
@@ -109,7 +109,10 @@ class TestThePlan:
     def test_only_a_missing_page_fails_the_check(self, tmp_path, link, exit_code) -> None:
         (plan := tmp_path / "a.plan.md").write_bytes(plan_of(f"- 2 min: ![A]({link})"))
         result = raftviz("lessons", "check", str(plan))
-        assert (result.exit_code, result.stdout.count("not in the folder")) == (exit_code, 1)
+        assert (result.exit_code, result.stdout.count("isn't in the class plan's folder")) == (
+            exit_code,
+            1,
+        )
 
     @pytest.mark.slow
     @pytest.mark.parametrize(("link", "exit_code"), [("gone.png", 0), ("gone.pdf#page=2", 2)])
@@ -117,7 +120,7 @@ class TestThePlan:
         (plan := tmp_path / "a.plan.md").write_bytes(plan_of(f"- 2 min: ![A]({link})"))
         result = raftviz("lessons", "handout", str(plan), str(tmp_path / "a.html"))
         assert result.exit_code == exit_code
-        assert "not in the folder" in result.stderr
+        assert "isn't in the class plan's folder" in result.stderr
 
     @pytest.mark.parametrize(
         "link", ["![log[i] and a[]](a.pdf#page=2)", "[A](a.pdf#page=2)", "![A](a.JFIF)"]
@@ -163,7 +166,9 @@ class TestThePlan:
         assert [item.title for item in read_assignment(plan).items] == ["Vote"]
 
     def test_a_picture_gives_no_points(self) -> None:
-        with pytest.raises(ScriptError, match="“A” has points, but nothing to do"):
+        with pytest.raises(
+            ScriptError, match="“A” is worth points but gives students nothing to do"
+        ):
             read_assignment(plan_of("- 2 points: ![A](a.pdf)"))
 
 
@@ -298,7 +303,11 @@ class TestRefusals:
 
     @pytest.mark.parametrize(
         ("link", "cause"),
-        [("b.pdf", "not in the folder"), ("a.pdf#3", "#page=3"), ("a.pdf#page=0", "no page 0")],
+        [
+            ("b.pdf", "isn't in the class plan's folder"),
+            ("a.pdf#3", "#page=3"),
+            ("a.pdf#page=0", "no page 0"),
+        ],
     )
     def test_a_wrong_link(self, tmp_path: Path, link: str, cause: str) -> None:
         write_deck(tmp_path / "a.pdf")
@@ -312,14 +321,14 @@ class TestRefusals:
     def test_a_file_outside_the_folder(self, tmp_path: Path, link: str) -> None:
         deck = write_deck(tmp_path / "a.pdf")
         (tmp_path / "plan").mkdir()
-        with pytest.raises(SlideError, match="only files in its own folder"):
+        with pytest.raises(SlideError, match="files from its own folder"):
             shown(link.format(path=deck, url=deck.as_uri()), tmp_path / "plan")
 
     @pytest.mark.posix("Windows needs a privilege for symbolic links")
     def test_a_symbolic_link_to_another_folder(self, tmp_path: Path) -> None:
         (tmp_path / "plan").mkdir()
         (tmp_path / "plan" / "a.pdf").symlink_to(write_deck(tmp_path / "a.pdf"))
-        with pytest.raises(SlideError, match="only files in its own folder"):
+        with pytest.raises(SlideError, match="files from its own folder"):
             shown("a.pdf", tmp_path / "plan")
 
 

@@ -61,7 +61,7 @@ def test_a_slide_with_an_unknown_step_shows_the_whole_lesson() -> None:
 
 @pytest.mark.parametrize(
     ("lesson", "cause"),
-    [("gone", "gone"), ("/tmp/a.md", "not the name")],
+    [("gone", "gone"), ("/tmp/a.md", "isn't a valid lesson name")],
 )
 def test_a_missing_lesson_is_named(lesson: str, cause: str) -> None:
     with pytest.raises(SlideError, match=cause):

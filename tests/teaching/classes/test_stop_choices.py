@@ -91,5 +91,5 @@ def test_a_slide_keeps_its_wrong_answer_on_request() -> None:
 
 
 def test_a_wrong_answer_cannot_both_wait_and_follow() -> None:
-    with pytest.raises(ScriptError, match="contradicts"):
+    with pytest.raises(ScriptError, match="can't be combined with"):
         read_choices(Directive("stops", "on-request other-ending", [], 0))

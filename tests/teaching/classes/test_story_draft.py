@@ -115,7 +115,7 @@ def test_a_prediction_keeps_the_facts_of_its_step():
 
 
 def test_the_answer_no_does_not_deny_the_sentence_before_it():
-    assert with_prediction(REPEATED_REQUEST, 3).question.because.startswith("The answer holds")
+    assert with_prediction(REPEATED_REQUEST, 3).question.because.startswith("That's the answer")
 
 
 @pytest.mark.parametrize(("start", "has_clock"), [("whiteboard on", False), ("5", True)])
@@ -136,7 +136,7 @@ def test_a_lesson_shows_conclusions_before_its_question_as_the_slide_does():
 
 def test_a_handout_tells_the_played_steps():
     draft = reopened(with_vote(story_of(played(REPEATED_REQUEST)), 7))
-    assert any("Ann asks again" in str(text) for text in draft.prepared.printed_run("").passages)
+    assert any("Ann retries with" in str(text) for text in draft.prepared.printed_run("").passages)
 
 
 @pytest.mark.parametrize(("moves", "start_us"), [(WITH_CLOCK, 400_000), ("400", 0), ("0", 0)])

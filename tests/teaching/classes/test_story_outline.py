@@ -74,7 +74,7 @@ def close_overwrites():
 
 
 def test_a_leader_steps_down_in_the_step_of_its_overwrite(close_overwrites):
-    assert "S1 stepped down as the leader. S1 deleted" in kept_text(close_overwrites)
+    assert "S1 stepped down as leader. S1 deleted" in kept_text(close_overwrites)
 
 
 def test_each_overwrite_has_one_step(close_overwrites):

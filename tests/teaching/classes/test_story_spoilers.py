@@ -24,7 +24,7 @@ def test_each_decision_has_its_spoilers():
 
 
 def test_a_question_about_a_vote_keeps_the_reason_of_a_commit():
-    assert "It counted a majority" in kept_text(asking_last(d.VOTE))
+    assert "It knew a majority" in kept_text(asking_last(d.VOTE))
 
 
 def test_a_question_about_a_vote_removes_the_reasons_of_other_votes():
@@ -41,7 +41,7 @@ def test_a_question_about_a_commit_keeps_an_earlier_commit_without_its_reason():
 def test_a_prediction_keeps_what_is_already_decided():
     draft = story_of(played(WITH_CLOCK))
     *_, question = suggested_questions(draft.moment_at(14))
-    assert "It counted a majority" in kept_text(result_of(draft.asking(14, question)))
+    assert "It knew a majority" in kept_text(result_of(draft.asking(14, question)))
 
 
 def test_a_vote_does_not_put_back_the_step_before_it():

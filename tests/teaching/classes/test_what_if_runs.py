@@ -132,7 +132,7 @@ def test_all_servers_of_a_fresh_cluster_know_the_leader(servers: int, is_whitebo
 
 
 def test_the_sentence_gives_the_majority_and_the_tolerated_failures() -> None:
-    assert "4 of 6, so 2 servers" in size_sentence(6)
+    assert "4 out of 6, so the cluster can tolerate 2 failures" in size_sentence(6)
 
 
 def test_no_write_is_invented_to_have_a_message_to_lose() -> None:

@@ -68,5 +68,5 @@ def test_all_questions_need_the_same_groups(tmp_path: Path) -> None:
     first, *others = exam.questions
     questions = (attrs.evolve(first, parts=first.parts[:1]), *others)
     (tmp_path / "a").write_bytes(exam_data(attrs.evolve(exam, questions=questions)))
-    with pytest.raises(ScriptError, match="different numbers of groups"):
+    with pytest.raises(ScriptError, match="the same number of groups"):
         read_exam(tmp_path / "a")

@@ -157,15 +157,15 @@ def test_a_renamed_assignment_keeps_its_id() -> None:
 @pytest.mark.parametrize(
     ("slide", "cause"),
     [
-        ("- 1.5 points: **A**\n", "whole points"),
+        ("- 1.5 points: **A**\n", "whole number of points"),
         ("- 3 points: **Only text**\n", "nothing to do"),
         ("- 3 points: [A](lesson:a-leader-fals)\n", "a-leader-falls"),
         ("- 3 points: [A](lesson:a-leader-falls#nowhere)\n", "nowhere"),
-        ("- 3 points: [A](lesson:../secret.md)\n", "not the name"),
-        ("- 3 points: [A](lesson:bug-of-the-week)\n", "each week"),
+        ("- 3 points: [A](lesson:../secret.md)\n", "isn't a valid lesson name"),
+        ("- 3 points: [A](lesson:bug-of-the-week)\n", "every week"),
         ("- 3 points: [A](exercise:may_vot)\n", "may_vote"),
         ("- 3 points: [A](test:7)\n", "test:questions"),
-        (TEST, "same homework"),
+        (TEST, "same work"),
     ],
 )
 def test_an_error_names_its_line_and_cause(slide: str, cause: str) -> None:

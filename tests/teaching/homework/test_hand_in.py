@@ -79,15 +79,15 @@ class TestTheFile:
     @pytest.mark.parametrize(
         ("change", "cause"),
         [
-            (lambda data: data[:-40], "is cut"),
-            (lambda data: data[: data.index("李".encode()) + 1], "is cut"),
+            (lambda data: data[:-40], "is incomplete ("),
+            (lambda data: data[: data.index("李".encode()) + 1], "is incomplete ("),
             (lambda data: data.replace(b'"007"', b'"008"'), "was edited"),
             (lambda data: data.replace(b'"007"', b'"007'), "was edited"),
             (lambda data: data.replace(b'"version": 1', b'"version": 2'), "newer version"),
             (lambda data: data + b" " * MAX_SIZE, "larger than"),
             (lambda _: b"", "empty"),
-            (lambda _: b"%PDF-1.7\xff", "not a homework file"),
-            (lambda _: b"[" * 100_000, "not a homework file"),
+            (lambda _: b"%PDF-1.7\xff", "isn't a raftviz homework file"),
+            (lambda _: b"[" * 100_000, "isn't a raftviz homework file"),
         ],
     )
     def test_a_damaged_file_is_refused_with_its_cause(self, submission, change, cause) -> None:
@@ -116,7 +116,7 @@ class TestTheFile:
             read_submission(json.dumps(content).encode())
 
     def test_no_file_is_written_without_a_student_id(self, submission, tmp_path: Path) -> None:
-        with pytest.raises(SubmissionError, match="student id is empty"):
+        with pytest.raises(SubmissionError, match="student ID is empty"):
             write_submission(attrs.evolve(submission, student_id=""), tmp_path / "a")
         assert not any(tmp_path.iterdir())
 

@@ -48,7 +48,7 @@ def test_a_renamed_assignment_keeps_its_form() -> None:
 
 
 def test_an_unknown_form_is_refused() -> None:
-    with pytest.raises(ScriptError, match="must be window or page"):
+    with pytest.raises(ScriptError, match="must be “window” or “page”"):
         assignment(as_page(QUESTION).replace("page", "tablet"))
 
 
@@ -134,4 +134,4 @@ def test_a_file_keeps_its_points_if_the_form_changes(text: str, *, was_page: boo
 
 def test_a_correction_says_what_another_form_changes() -> None:
     sentences = " ".join(correction_of(ROUNDS.encode(), as_page(ROUNDS).encode()).sentences)
-    assert "get other tests and rounds" in sentences
+    assert "get different tests and practice rounds" in sentences

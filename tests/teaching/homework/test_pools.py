@@ -120,7 +120,7 @@ class TestAnOldLink:
     def test_the_check_says_how_to_get_the_current_questions(self, link, tmp_path):
         (path := tmp_path / "a.plan.md").write_text(f"{HEAD}- 1 point: [A]({link})\n", "utf-8")
         (warning,) = homework_warnings(path)
-        assert "another title" in warning.sentence
+        assert "a new title" in warning.sentence
         assert "edition" not in warning.sentence
 
 

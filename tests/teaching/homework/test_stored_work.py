@@ -118,7 +118,7 @@ class TestEachCorrectAnswerCountsOnce:
 def test_only_the_report_for_programs_names_the_edition(archive, name, tmp_path):
     reports = reports_of(store_in(archive, tmp_path))
     assert name in {report.edition for report in reports}
-    assert "correct answers to an earlier text of this lesson" in report_text(reports)
+    assert "correct (on an earlier version of this lesson)" in report_text(reports)
     assert "edition" not in report_text(reports)
 
 

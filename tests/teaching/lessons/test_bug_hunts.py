@@ -129,11 +129,11 @@ class TestFile:
         ("old", "new", "message"),
         [
             ("answers: rules", "answers: rule", "“rules”, “code” or “bare code”"),
-            ("answers: rules", "answers: rules\nwithin: 1 s", "can only have one more line"),
+            ("answers: rules", "answers: rules\nwithin: 1 s", "can only have one other line"),
             ("answers: rules", "answers: repairs", "mark exactly one"),
-            ("answers: rules", "answers: repairs\nwithin: 1 s", "besides its answers"),
+            ("answers: rules", "answers: repairs\nwithin: 1 s", "apart from its answers"),
             ("{hint} if vote_not_persisted", "{hint} if no_sessions", "does not contain"),
-            ("{hint} if vote_not_persisted", "{paragraph} if disk", "only “if”"),
+            ("{hint} if vote_not_persisted", "{paragraph} if disk", "only be followed by “if”"),
         ],
     )
     def test_wrong_directives_are_reported(self, old: str, new: str, message: str) -> None:
@@ -238,7 +238,7 @@ class TestExplanationsDuringAHunt:
 
     def test_a_late_vote_is_from_its_own_term(self) -> None:
         causes = causes_in_hunt("stale_response_accepted", WIN_ELECTION, 1)
-        assert "The vote of S2 was from the earlier term 2" in causes
+        assert "S2's vote was from an earlier term (2" in causes
 
     def test_a_follower_acknowledges_only_entries_that_it_has_confirmed(self) -> None:
         causes = causes_in_hunt("match_is_current_len", LEADER_COMMITS, 1)

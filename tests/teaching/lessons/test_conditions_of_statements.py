@@ -21,7 +21,7 @@ def text_of(number):
     ("word", "condition"),
     [
         ("read index", "own [term]"),
-        ("replicated state machine", "communicate"),
+        ("replicated state machine", "talk to"),
         ("snapshot", "[members]"),
     ],
 )
@@ -33,8 +33,8 @@ def test_a_definition_names_its_condition(word, condition) -> None:
 @pytest.mark.parametrize(
     ("number", "title", "condition"),
     [
-        (7, "Summary", "not replicate"),
-        (8, "Summary", "If this check fails"),
+        (7, "Summary", "not to replicate"),
+        (8, "Summary", "If the check fails"),
         (12, "Vote first, store later", "own term"),
         (16, "Summary", "members"),
         (17, "Summary", "previous change"),

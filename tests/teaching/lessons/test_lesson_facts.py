@@ -191,13 +191,13 @@ def test_the_first_stale_read_breaks_two_receipts() -> None:
 def test_a_heartbeat_that_erases_a_vote_does_not_sound_harmless() -> None:
     session = board("variant-on vote_reset_in_term; elect S1 with S2; copy S1 -> S2", "3")
     told = moment_headline(session.moment, []).sentence
-    assert told.endswith("reached S2. S2 forgot its vote for S1.")
+    assert told.endswith(". S2 forgot its vote for S1.")
 
 
 def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> None:
     session = step_of("reads-with-read-index", "a-new-leader").session
     told = moment_headline(session.moment, session.violations).sentence
-    assert told == "The request of the leader S1 reached S2, S3, S4 and S5."
+    assert told == "S2, S3, S4 and S5 heard from the leader, S1."
 
 
 @pytest.mark.slow
@@ -216,7 +216,7 @@ def test_the_lessons_about_members_name_their_bugs(name: str, step: str) -> None
     ("step", "title"),
     [
         ("a-leader-removes-itself", "A leader removes itself"),
-        ("it-really-happened-a-bug-in-raft-2015", "Two leaders change the members"),
+        ("it-really-happened-a-bug-in-raft-2015", "Two leaders, two changes"),
         ("do-you-remember", "New servers join"),
     ],
 )

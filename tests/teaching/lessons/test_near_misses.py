@@ -70,4 +70,4 @@ def test_a_note_says_that_further_actions_finish_the_task():
 
 
 def test_a_note_promises_no_way_after_a_wrong_action():
-    assert "has not finished" in forecast_of(played(13, 8, ["crash S2"])).dead_end.sentence
+    assert "That didn't finish" in forecast_of(played(13, 8, ["crash S2"])).dead_end.sentence

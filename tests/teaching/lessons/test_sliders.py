@@ -59,7 +59,7 @@ def test_sliders_without_a_goal_are_no_task():
         (lesson_text("cluster 3\nslider pipeline 1..2\ncrsh S1\n"), 3, "crsh"),
         (lesson_text(sentence=""), 0, "sentence"),
         (lesson_text(STUDY + "prepare 1 1\n" * 9), 0, "at most"),
-        (lesson_text("story pipelining\n", after=CRASH), 4, "another step"),
+        (lesson_text("story pipelining\n", after=CRASH), 4, "start a new step"),
     ],
     ids=["empty", "no slider", "file", "setting", "action", "sentence", "positions", "hidden task"],
 )

@@ -110,12 +110,12 @@ def test_a_log_that_differs_from_its_own_past_is_not_compared_with_other_cards()
     session, me = session_of(drawn), drawn.decision.server
     session.dispatch(answering(drawn.decision, d.YES))
     session.seek(session.end_of(session.branch))
-    words = f"#{me.log.last_index} follows another #{me.log.last_index - 1}"
+    words = f"#{me.log.last_index} follows a different #{me.log.last_index - 1}"
     assert harm_at(session.moment, session.checker.violations).notes == ((me.id, words),)
 
 
 def test_the_read_of_a_new_leader_waits_for_an_entry_of_its_term() -> None:
-    assert "entry of your own term" in str(situation_with(d.READ_BEHIND).decision.reason())
+    assert "entry from the current term" in str(situation_with(d.READ_BEHIND).decision.reason())
 
 
 def test_the_read_index_has_one_meaning_for_old_and_new_leaders() -> None:

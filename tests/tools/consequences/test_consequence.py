@@ -24,9 +24,9 @@ def test_on_a_flight_a_passenger_loses_a_seat() -> None:
     head = HEAD.replace("no_op=off", "no_op=off machine=seats")
     _, found = consequence(OUTDATED.replace("x=1", "book Ann"), YES, head=head)
     endings = found.yours.ending, found.rafts.ending
-    rafts = "Ann keeps her seat. Bob has no ticket, because S3 is not the leader."
+    rafts = "Ann keeps her seat. Bob doesn't have a ticket because S3 isn't the leader."
     assert endings == ("Ann loses her seat.", rafts)
-    assert any(text.startswith("Bob books at S3") for text in found.yours.texts)
+    assert any(text.startswith("Bob asks S3") for text in found.yours.texts)
 
 
 def test_raft_s_answer_gets_the_same_actions() -> None:
@@ -66,7 +66,7 @@ def test_an_unsafe_answer_that_only_delays_says_why_it_is_unsafe() -> None:
     script = "timeout S1\nrun 50ms\nrequest x=1 to S1\nrun 50ms\nrequest x=2 to S1\nrun 15ms"
     _, found = consequence(script, 1, most=1, name="delete")
     assert found.kind == "delay"
-    assert "Entry 1 had no conflict, so deleting it is a risk" in found.yours.ending
+    assert "Entry 1 didn't conflict, so deleting it is risky." in found.yours.ending
 
 
 LATE_VOTE = """timeout S1\nrun 50ms\nlatency 100ms for S2\ntimeout S2\nrun 105ms
@@ -78,4 +78,4 @@ def test_raft_s_ending_says_if_a_candidate_has_since_become_a_follower() -> None
     session = session_after(HEAD + LATE_VOTE)
     *_, (start, decision) = decisions_in(session)
     found = result_of(find_consequence(session.checker, start, decision, YES))
-    assert found.rafts.ending.endswith("one leader. You became a follower only later.")
+    assert found.rafts.ending.endswith("one leader. You didn't become a follower until later.")

@@ -36,7 +36,7 @@ def test_a_follower_keeps_another_entry_with_equal_index_and_term():
 
 
 def test_a_follower_does_not_compare_an_entry_with_its_snapshot():
-    assert "Bob's booking at index 2 without a check, because" in story(SNAPSHOT, YES)[0]
+    assert "Bob's booking at index 2 without checking because" in story(SNAPSHOT, YES)[0]
 
 
 def test_you_and_another_server_are_a_plural():
@@ -45,7 +45,7 @@ def test_you_and_another_server_are_a_plural():
 
 
 def test_a_winner_lacks_a_confirmed_booking():
-    assert "leads without Cy's booking" in story(SNAPSHOT, YES)[0]
+    assert "starts leading without Cy's booking" in story(SNAPSHOT, YES)[0]
 
 
 def test_a_response_arrives_after_its_sender_has_crashed():
@@ -55,4 +55,4 @@ def test_a_response_arrives_after_its_sender_has_crashed():
 def test_a_booking_that_the_new_leader_lacked_was_sent_again():
     script = f"""{BOB}elect S2 with S3\nrequest "book Cy" to S2 from C3\ncopy S2 -> S3
 crash S2\nelect S3 with S1"""
-    assert "Bob sends the booking again, and gets seat 3" in story(script, NO)[1]
+    assert "Bob retries the booking and gets seat 3" in story(script, NO)[1]

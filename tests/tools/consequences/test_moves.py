@@ -111,7 +111,7 @@ def test_a_client_still_waits_for_a_leader_that_keeps_committing_nothing(before)
     session, start, found = decided(before + COMMITTED, 1, "commit", 0)
     state = last_state(session, start, found)
     assert (state.network.is_whiteboard, state.hosts[1].server.commit_index) == (False, 0)
-    assert found.yours.ending == "The client still waits for its response for x=A."
+    assert found.yours.ending == "The client still doesn't get a response to x=A."
 
 
 def test_a_rejection_that_blocks_the_leader_is_shown_without_the_elections_of_the_other_side():
@@ -123,7 +123,7 @@ def test_a_rejection_that_blocks_the_leader_is_shown_without_the_elections_of_th
 def test_the_ending_does_not_say_how_far_raft_commits():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S4"
     *_, found = decided(moves, 4, "commit", 0)
-    assert found.yours.ending.startswith("You still cannot execute entry 1.")
+    assert found.yours.ending.startswith("You still can't execute entry 1.")
 
 
 def test_a_copy_is_told_before_the_deletion_and_the_commit_that_it_causes():
@@ -156,4 +156,6 @@ def test_the_clock_runs_after_raft_s_answer_too_so_that_other_clients_are_served
 
 def test_a_needless_write_is_nothing_to_recover_from():
     *_, found = decided(f"{COMMITTED}; copy S1 -> S2", 2, "save", YES)
-    assert found.yours.ending.endswith("during a needless disk write.")
+    assert found.yours.ending.endswith(
+        "doesn't get your response until an unnecessary disk write finishes."
+    )

@@ -33,8 +33,8 @@ def test_each_sentence_beyond_figure_2_is_true(make_decision, seed) -> None:
 
 def test_two_no_ops_differ_by_their_terms() -> None:
     _, found = consequence(ONLY_NO_OPS, YES, head=HEAD.replace("no_op=off", ""))
-    assert "no-op of term 1" in str(found.yours.ending)
-    assert "no-op of term 2" in str(found.yours.ending)
+    assert "no-op from term 1" in str(found.yours.ending)
+    assert "no-op from term 2" in str(found.yours.ending)
 
 
 def test_a_refused_vote_is_not_among_the_votes_of_the_candidate() -> None:

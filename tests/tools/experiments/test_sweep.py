@@ -124,7 +124,7 @@ def test_headline_says_that_no_leader_lasted() -> None:
 
 def test_timeouts_of_several_candidates_name_their_terms() -> None:
     numbers = run_study(shipped_study("split-votes"), (0,)).numbers
-    assert numbers.sentence("timeouts").startswith("In 12 terms, candidates timed out 48 times")
+    assert numbers.sentence("timeouts").startswith("Across 12 terms, candidates timed out 48 times")
 
 
 def test_curve_counts_a_run_with_too_many_events_with_the_whole_time() -> None:

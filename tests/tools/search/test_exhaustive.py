@@ -172,7 +172,7 @@ def test_a_search_stopped_by_its_limit_does_not_claim_safety() -> None:
         search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(3, 2, 1, 0), most_states=200)
     )
     assert not finding.found
-    assert "which may contain violations" in finding.says
+    assert "so they may contain violations" in finding.says
 
 
 def test_a_search_reports_its_progress_and_ends_when_it_is_closed() -> None:
@@ -345,7 +345,7 @@ def test_bounds_that_the_text_does_not_name_keep_their_values() -> None:
     ("name", "why"),
     [
         ("compact_uncommitted", "it does not simulate snapshots"),
-        ("last_index_off_by_one", "cannot check the property “Liveness"),
+        ("last_index_off_by_one", "can't check “Liveness"),
     ],
 )
 def test_variants_that_the_exhaustive_search_cannot_find_are_rejected(name: str, why: str) -> None:

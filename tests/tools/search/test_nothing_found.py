@@ -11,7 +11,7 @@ from tests.tools.search.search_runner import run_to_end, search_for
 
 
 def warning(name: str) -> str:
-    return f"The bug “{VARIANTS[name].title}” breaks safety"
+    return f"The “{VARIANTS[name].title}” bug breaks safety"
 
 
 def test_an_exhaustive_search_with_too_low_bounds_begins_with_a_warning() -> None:

@@ -134,7 +134,7 @@ class TestOutcomes:
     def test_only_clauses_about_the_same_server_are_merged(self) -> None:
         server = STANDARD_NAMING.mention(1)
         clauses = [say("{me} crashed", me=server), say("{me} restarted", me=server)]
-        assert str(join_clauses(clauses)) == "S1 crashed, and restarted"
+        assert str(join_clauses(clauses)) == "S1 crashed and restarted"
         several = ["the message was held", "the link was cut"]
         assert all(clause in str(join_clauses(several)) for clause in several)
 

@@ -115,13 +115,13 @@ def test_a_crash_that_leaves_enough_servers_is_not_blamed_for_a_missing_commit()
 def test_a_deleted_booking_names_the_winner_and_the_rule_of_conflicts():
     past = past_of(PARTED, "request book Ann to S1 wait from C1", "run 600ms", "heal", "run 200ms")
     answer = ask(past, WAITS)
-    assert "without the booking" in text_of(answer)
+    assert "without having the booking" in text_of(answer)
     assert answer.rule == "replace-entries"
 
 
 def test_an_uncommitted_booking_tells_its_redirection():
     past = past_of(PARTED, "request book Ann to S2 wait from C1", "run 80ms")
-    assert text_of(ask(past, WAITS)).startswith("S2 sent Ann to S1")
+    assert text_of(ask(past, WAITS)).startswith("S2 redirected Ann to S1")
 
 
 @pytest.mark.parametrize(("wait", "rule"), [("wait ", ""), ("", "ask-again")])
@@ -135,4 +135,6 @@ def test_a_past_attempt_names_the_stopped_copies_although_they_were_sent_again()
         "cluster 5 seed=1 machine=seats; timeout S1; run 100ms; partition S1; "
         "request book Bob to S1 wait from C1; run 840ms; heal; run 300ms; wake C1; run 400ms"
     )
-    assert str(ask(past, RESULT).steps[0].text).endswith("stopped the copies to S2, S3, S4 and S5")
+    assert str(ask(past, RESULT).steps[0].text).endswith(
+        "you created blocked the messages to S2, S3, S4 and S5"
+    )

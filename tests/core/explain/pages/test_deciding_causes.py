@@ -55,7 +55,7 @@ def test_a_short_answer_keeps_the_fault_that_prevented_the_majority():
         f"{LED}; crash S1; timeout S5; run 800ms; partition S1 S5 | S2 S3 S4; run 600ms; "
         "request book Kim to S5 wait from C1; run 100ms; heal; run 5ms"
     )
-    assert "stopped the copies to S2, S3 and S4" in text_of(script, "be deleted")
+    assert ") blocked the messages to S2, S3 and S4" in text_of(script, "be deleted")
 
 
 def test_a_short_summary_keeps_two_faults_that_decide_only_together():
@@ -77,7 +77,7 @@ def test_a_step_down_names_the_partition_in_which_the_higher_term_began():
         f"cluster 7 {SEATS}; timeout S1; until leader; run 200ms; partition S2 S3 | S1 S4 S5 S6 S7; "
         "run 900ms; heal; run 150ms"
     )
-    assert "your partition" in text_of(script, "Why did S1 step down?")
+    assert "the partition" in text_of(script, "Why did S1 step down?")
 
 
 def test_a_rising_term_names_the_cuts_and_not_refusals_that_never_arrived():
@@ -86,7 +86,11 @@ def test_a_rising_term_names_the_cuts_and_not_refusals_that_never_arrived():
         "cut S2 -> S3; request book Ann; run 1390ms"
     )
     text = text_of(script, "keep rising")
-    assert ("cut S1 → S3" in text, "cut S2 → S3" in text, "refused" in text) == (True, True, False)
+    assert (
+        "Cut” action on S1 → S3" in text,
+        "Cut” action on S2 → S3" in text,
+        "refused" in text,
+    ) == (True, True, False)
 
 
 def test_a_missing_entry_names_the_crash_that_lost_the_awaited_message():
@@ -104,20 +108,20 @@ def test_a_win_names_the_refusal_that_a_bug_counted():
         f"cluster 3 {SEATS}; variant-on responses_are_votes; timeout S1; run 100ms; partition S3; "
         "request book Ann to S1; run 60ms; crash S1; heal; timeout S3; run 35ms"
     )
-    assert "S3 counted a refusal of S2 as a vote" in text_of(script, "Why is S3 the leader?")
+    assert "S2 voted no, but S3 counted that as a yes" in text_of(script, "Why is S3 the leader?")
 
 
 @pytest.mark.parametrize(
     ("script", "sentence"),
     [
-        (f"{LED}; election-timeout 150ms; run 300ms; crash S1; run 1500ms", "All election timeouts are 150 ms"),
+        (f"{LED}; election-timeout 150ms; run 300ms; crash S1; run 1500ms", "Every election timeout is 150 ms"),
         (
             f"cluster 5 {SEATS}; latency 200..250ms; run 1500ms",
-            "The network takes 400–500 ms to return a vote, but a candidate starts again after 150–300 ms.",
+            "A vote takes 400–500 ms to come back, but a candidate starts over after 150–300 ms.",
         ),
         (
             f"{LED}; heartbeat 400ms; until leaders == 0",
-            "A leader sends a heartbeat every 400 ms, but followers time out after 150–300 ms.",
+            "A leader only sends a heartbeat every 400 ms, but followers time out after 150–300 ms.",
         ),
     ],
     ids=["equal timeouts", "latency", "heartbeat"],
@@ -195,8 +199,8 @@ def test_of_two_faults_only_the_one_that_denies_the_majority_is_blamed():
 @pytest.mark.parametrize("title", ["Why has S1 not won", NO_LEADER])
 def test_a_dropped_vote_comes_before_the_refusal_of_the_repeated_request(title):
     _, cause, refusal = (str(it.text) for it in answer_to(LOST_VOTE, title).sentences)
-    assert cause.startswith("Your drop")
-    assert refusal == "Raft would have granted the repeated request that S2 refused."
+    assert cause.startswith("Your “Drop")
+    assert refusal == "Crashed servers still count as cluster members."
 
 
 def test_the_line_of_a_dropped_vote_cites_the_vote_and_the_later_refusal():

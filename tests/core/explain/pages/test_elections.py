@@ -72,13 +72,13 @@ def test_cut_off_follower_has_not_waited_long_enough():
 
 def test_short_partition_causes_no_timeout():
     _, text, blamed = ask(LED + "partition S2\nrun 60ms\nheal\nrun 200ms", Kind.NO_TIMEOUT, 2)
-    assert "heard S1 again" in text
+    assert "heard from S1 again" in text
     assert blamed == ["partition"]
 
 
 def test_win_names_a_vote_of_an_earlier_term():
     run = "variant stale_response_accepted\ntimeout S1\nrun 20ms\ntimeout S1\nuntil leader"
-    assert "from the earlier term 1" in ask(run, Kind.LEADS, 1)[1]
+    assert "from an earlier term (1" in ask(run, Kind.LEADS, 1)[1]
 
 
 def test_restarted_server_has_kept_its_vote():
@@ -97,7 +97,10 @@ def test_leader_stays_because_the_higher_term_of_a_candidate_is_cut_off():
 
 
 def test_cut_off_candidate_is_told_that_the_leader_stays():
-    assert "S1 stays the leader until" in ask(LED + "partition S2\nrun 400ms", Kind.NOT_WON, 2)[1]
+    assert (
+        "S1 will keep acting as the leader until"
+        in ask(LED + "partition S2\nrun 400ms", Kind.NOT_WON, 2)[1]
+    )
 
 
 def page_of(cluster, script, title):
@@ -117,7 +120,7 @@ def test_list_asks_about_the_latest_election_that_refusals_decided():
 
 def test_win_says_why_the_term_before_had_no_winner():
     text = ask("timeout S1\n" + SPLIT.replace("; ", "\n"), Kind.LEADS, 2)[1]
-    assert "Term 2 had no winner, because S2 and S3 split the votes" in text
+    assert "term 2 because S2 and S3 split the vote" in text
 
 
 def test_request_on_its_way_gives_no_hope_if_the_voter_has_voted():
@@ -127,11 +130,11 @@ def test_request_on_its_way_gives_no_hope_if_the_voter_has_voted():
 
 def test_last_leader_stepped_down_for_a_server_that_was_cut_off():
     run = LED + "partition S2\nrequest x=1 to S1\nrun 60ms\nheal\ntimeout S2\nrun 40ms"
-    assert "S1 stepped down for S2's higher term" in ask(run, Kind.NO_LEADER)[1]
+    assert "S1, stepped down when it saw S2's higher term" in ask(run, Kind.NO_LEADER)[1]
     run = LED + "cut S1 -> S2\nrequest x=1 to S1\nrun 60ms\ntimeout S2\nrun 40ms"
-    assert "that S2 reached while cut off" in ask(run, Kind.NO_LEADER)[1]
+    assert "S2 had reached while cut off" in ask(run, Kind.NO_LEADER)[1]
 
 
 def test_loser_gave_up_for_the_winner_and_kept_its_vote():
     run = "cut S1 -> S2\ncut S2 -> S3\ntimeout S1\ntimeout S2\nrun 40ms\nheal\nrun 80ms"
-    assert "heard from the winner S1, but kept its vote" in ask(run, Kind.NOT_WON, 2)[1]
+    assert "heard from the winner, S1, but didn't change its vote" in ask(run, Kind.NOT_WON, 2)[1]

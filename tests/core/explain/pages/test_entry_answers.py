@@ -176,7 +176,7 @@ def test_a_fault_names_all_entries_that_a_server_still_lacks():
     past = after("cut S1 -> S2", WRITE, "run 1ms", "request y=2 to S1 wait", "run 170ms")
     answers = (topic_answer(past, it.subject) for it in questions_at(past.index, past.moment))
     told = [str(sentence.text) for answer in answers for sentence in answer.sentences]
-    assert any("S2 still lacks entries 2 to 3" in sentence for sentence in told), told
+    assert any("S2 is still missing entries 2–3" in sentence for sentence in told), told
 
 
 def told(answer):
@@ -198,7 +198,7 @@ def test_a_partition_that_ended_before_a_request_is_not_blamed_for_its_copies():
     )
     answer = ask(past, QuestionKind.DELETION, who=1)
     assert len(answer.blamed) == 1
-    assert "S1 never committed x=1, because your partition from 105" in told(answer)
+    assert "S1 never committed x=1 because the partition you created (105" in told(answer)
 
 
 def test_a_doomed_entry_names_the_other_entry_of_its_request():
@@ -211,11 +211,15 @@ def test_a_doomed_entry_names_the_other_entry_of_its_request():
 def test_an_unknown_commit_waits_for_the_no_op_of_the_next_leader():
     past = after(WRITE, "until S1.commit_index >= 2", "crash S1", "until leader", cluster="5")
     answer = ask(past, QuestionKind.UNKNOWN_COMMIT)
-    assert "must first commit its own no-op." in told(answer)
-    assert "S1 sent no more heartbeats to S2" in [str(line.text) for line in answer.roll_call.lines]
+    assert ", has to commit its own no-op first." in told(answer)
+    assert "S1 stopped sending heartbeats to S2" in [
+        str(line.text) for line in answer.roll_call.lines
+    ]
 
 
 def test_an_unsent_entry_says_what_its_leader_waits_for():
     past = after("crash S3", "timeout S2", "run 60ms", "request x=1 to S2", "run 20ms")
     (line,) = ask(past, QuestionKind.LACKS_ENTRY, who=3, index=3, term=2).roll_call.lines
-    assert str(line.cause) == "because your crash of S3 at 85 ms left S2 waiting for a response"
+    assert (
+        str(line.cause) == "because S2 was still waiting for a response after S3's crash at 85 ms"
+    )

@@ -37,8 +37,8 @@ def latest(cluster, script):
 
 def test_a_cut_from_the_leader_leads_to_a_timeout_and_another_leader():
     words = latest("3 seed=1", "cut S1 -> S2; run 400ms")
-    assert "S2 timed out" in words
-    assert "S2 then won term 2" in words
+    assert "so it timed out" in words
+    assert "S2 committed entry 2" in words
     assert "S1 stepped down" in words
 
 
@@ -62,7 +62,7 @@ def test_check_quorum_ends_a_leader_without_responses():
 
 
 def test_a_recent_partition_gives_the_numbers_of_the_timer():
-    assert "S2 has not timed out yet" in latest("3 seed=1", "partition S2 | S1 S3; run 80ms")
+    assert "S2 hasn't timed out yet" in latest("3 seed=1", "partition S2 | S1 S3; run 80ms")
 
 
 def test_a_short_partition_ends_before_the_timeout():
@@ -79,11 +79,11 @@ def test_a_later_crash_of_the_leader_is_no_effect_of_a_short_partition():
 
 def test_a_dropped_request_to_a_crashed_server_changes_nothing():
     words = latest("3 seed=1", "crash S1; timeout S2; drop RequestVote S2 -> S1; run 100ms")
-    assert "S1 had crashed anyway" in words
-    assert "votes of S2 and S3" in words
+    assert "S1 had already crashed" in words
+    assert "votes from S3 and itself" in words
 
 
-@pytest.mark.parametrize(("waited", "told"), [(40, "still lacks entry 2"), (200, "got entry 2")])
+@pytest.mark.parametrize(("waited", "told"), [(40, "still missing entry 2"), (200, "got entry 2")])
 def test_a_dropped_copy_is_followed_to_its_end(waited, told):
     script = "timeout S1; run 105ms; latency 10ms; request book Ann to S1 from C1; run 11ms"
     past = past_of("3 seed=1", f"{script}; drop AppendEntries S1 -> S2; run {waited}ms")
@@ -94,7 +94,7 @@ def test_a_dropped_copy_is_followed_to_its_end(waited, told):
 
 def test_a_passenger_at_a_crashed_server_still_waits():
     words = latest("3 seed=1", "crash S2; request book Ann to S2 wait from C1; run 100ms")
-    assert "Ann still waits" in words
+    assert "Ann is still waiting" in words
 
 
 def test_a_loss_has_the_question_of_its_fault_and_random_loss_has_none():
@@ -154,14 +154,16 @@ def test_a_cut_says_whether_the_other_direction_is_open(before, is_told):
 
 
 def test_a_healed_cut_between_followers_says_why_it_met_no_message():
-    assert "only in an election" in latest("3 seed=1", "cut S2 -> S3; run 90ms; heal; run 90ms")
+    assert "unless there's an election" in latest(
+        "3 seed=1", "cut S2 -> S3; run 90ms; heal; run 90ms"
+    )
 
 
 def test_a_needless_confirmation_names_the_majority_and_its_repetition():
     script = "latency 10ms; timeout S1; run 35ms; hold AppendEntriesResponse S2 -> S1; run 10ms"
     past = past_of("3 seed=1", f"{script}; drop AppendEntriesResponse S2 -> S1; run 200ms")
     words = words_of(pages_of(past)[0])
-    assert "had already committed entry 1, with the copies on S1 and S3" in words
+    assert "had already committed entry 1 using the copies on S1 and S3" in words
     assert "Another response from S2 confirmed it" in words
 
 
@@ -179,7 +181,7 @@ def test_a_cut_tells_that_its_candidate_lost_because_of_its_log():
 def test_a_cut_tells_that_the_higher_term_deposed_the_leader_and_forced_the_election():
     script = "timeout S1; run 120ms; cut S1 -> S2; request book Ann to S1; run 900ms"
     (page,) = pages_of(past_of("3 seed=1", script))
-    assert "its higher term deposed S1" in words_of(page)
+    assert "its higher term forced S1" in words_of(page)
     assert not [
         step for step in page.steps if " won " in str(step.text) and "anyway" in str(step.text)
     ]
@@ -188,11 +190,11 @@ def test_a_cut_tells_that_the_higher_term_deposed_the_leader_and_forced_the_elec
 def test_the_next_heartbeat_repeats_the_commit_index_of_a_dropped_one():
     script = "timeout S1; until leader; run 52ms; drop AppendEntries S1 -> S3; run 100ms"
     words = words_of(pages_of(past_of("3 seed=1", script))[0])
-    assert "The next heartbeat brought S3 the same news: entry 1 is committed" in words
+    assert "The next heartbeat also told S3 that entry 1 was committed" in words
 
 
 def test_a_crashed_follower_forgets_commits_that_stay():
-    assert "forgot which entries are committed, but they stay" in latest(
+    assert "forgot which entries were committed. Those entries are still" in latest(
         "3 seed=1", "crash S2; run 100ms"
     )
 
@@ -205,5 +207,5 @@ def test_a_server_that_only_passed_a_higher_term_on_has_deposed_nobody():
     past = past_of("3 seed=3751", script)
     assert past.record(past.leader_until(2)).event.flight.source == 3
     words = words_of(pages_of(past)[-1])
-    assert "S3 timed out" in words
+    assert "so it timed out" in words
     assert "deposed" not in words

@@ -27,16 +27,16 @@ def summary(past, roll_call, **limits):
 @pytest.mark.parametrize(
     ("script", "fate", "words"),
     [
-        ("timeout S1; run 5ms", Fate.ON_ITS_WAY, "S2: the vote request is still on its way"),
-        ("cut S1 -> S2; timeout S1; run 9ms", Fate.LOST, "because of your cut S1 → S2 at 0 ms"),
+        ("timeout S1; run 5ms", Fate.ON_ITS_WAY, "The vote request to S2 is still on its way"),
+        ("cut S1 -> S2; timeout S1; run 9ms", Fate.LOST, "because of your “Cut” action on S1 → S2 at 0 ms"),
         ("cut S2 -> S1; timeout S1; run 19ms", Fate.LOST, "S2 voted for S1, but its response was lost"),
-        ("crash S2; timeout S1; run 15ms", Fate.CRASHED, "because of your crash of S2 at 0 ms"),
-        ("pause S2; timeout S1; run 15ms", Fate.ON_ITS_WAY, "because of your pause of S2 at 0 ms"),
-        ("pause S2; timeout S1; run 15ms; crash S2", Fate.CRASHED, "your crash of S2 at 15 ms"),
+        ("crash S2; timeout S1; run 15ms", Fate.CRASHED, "because you crashed S2 at 0 ms"),
+        ("pause S2; timeout S1; run 15ms", Fate.ON_ITS_WAY, "because of S2's pause at 0 ms"),
+        ("pause S2; timeout S1; run 15ms; crash S2", Fate.CRASHED, "you crashed S2 at 15 ms"),
         ("pause S2; crash S3; timeout S1; run 15ms; resume S2; run 15ms", Fate.COUNTED, "S2 voted for S1"),
-        ("timeout S1; hold RequestVote S1 -> S2; run 15ms", Fate.ON_ITS_WAY, "your hold at 0 ms"),
-        ("timeout S1; delay RequestVote S1 -> S2 by 50ms; run 15ms", Fate.ON_ITS_WAY, "your delay at 0 ms"),
-        ("timeout S1; run 2ms; drop RequestVote S1 -> S2", Fate.LOST, "because of your drop at 2 ms"),
+        ("timeout S1; hold RequestVote S1 -> S2; run 15ms", Fate.ON_ITS_WAY, "your “Hold” action at 0 ms"),
+        ("timeout S1; delay RequestVote S1 -> S2 by 50ms; run 15ms", Fate.ON_ITS_WAY, "your “Delay” action at 0 ms"),
+        ("timeout S1; run 2ms; drop RequestVote S1 -> S2", Fate.LOST, "because of your “Drop” action at 2 ms"),
         ("loss 100%; timeout S1; run 15ms", Fate.LOST, "at random"),
         ("crash S3; timeout S1; timeout S2; run 25ms", Fate.REFUSED, "because it had already voted for itself"),
         (f"crash S3; timeout S1; run 12ms; duplicate {VOTE}; drop {VOTE}; run 20ms", Fate.COUNTED, "S2 voted for S1"),
@@ -68,13 +68,13 @@ def test_a_vote_is_followed_through_slow_disks(script, fate, is_response):
 def test_servers_with_the_same_fate_and_blame_are_named_together():
     past = past_of(f"{THREE}; run 4ms; partition S1; timeout S1; run 20ms")
     words = summary(past, roll_calls.election_roll_call(past, 1))
-    assert words == "your partition at 4 ms stopped the vote requests to S2 and S3"
+    assert words == "the partition you created at 4 ms blocked the vote requests to S2 and S3"
 
 
 def test_a_summary_keeps_to_its_length_and_blames_only_what_it_names():
     past = past_of(f"{THREE}; cut S1 -> S2; timeout S1; run 18ms")
     short = sum_up(past, roll_calls.election_roll_call(past, 1), most_words=14)
-    assert str(short.text) == "your cut S1 → S2 at 0 ms stopped the vote request to S2"
+    assert str(short.text) == "your “Cut” action on S1 → S2 blocked the vote request to S2"
     assert short.blamed == (0,)
 
 
@@ -106,13 +106,13 @@ def test_a_crash_is_blamed_once_a_heartbeat_was_due(wait, is_blamed):
 def test_a_fault_is_not_blamed_for_a_message_after_its_end(between):
     past = past_of(f"{LED}; partition S1; run 10ms; {between}partition S2; run 40ms")
     (line,) = roll_calls.heartbeat_roll_call(past, 1, 2).lines
-    assert str(line.cause) == "because of your partition at 110 ms"
+    assert str(line.cause) == "because of the partition you created at 110 ms"
 
 
 def test_a_fault_that_is_over_has_its_end_and_only_its_own_losses():
     past = past_of(f"{LED}; cut S1 -> S3; partition S2; run 100ms; heal; crash S2; run 100ms")
     cut = last_action(past, "cut")
-    assert str(action_words(past, cut)) == "your cut S1 → S3 from 100 to 200 ms"
+    assert str(action_words(past, cut)) == "your “Cut” action on S1 → S3 (100 to 200 ms)"
     assert end_of(past, cut) == last_action(past, "heal")
     assert {stopped.flight.target for stopped in PastFault.of(past, cut).messages} == {3}
 
@@ -121,7 +121,7 @@ def test_the_actions_of_a_lesson_are_not_called_yours():
     past = past_of(f"{LED}; crash S2")
     staged = attrs.evolve(past.moment, staging=Staging(is_lesson=True))
     words = action_words(RunPast(past.index, staged), last_action(past, "crash"))
-    assert str(words) == "the crash of S2 at 100 ms"
+    assert str(words) == "S2's crash at 100 ms"
 
 
 def test_a_committed_entry_has_the_copies_of_its_commit():
@@ -142,7 +142,7 @@ def test_check_quorum_blames_the_links_to_the_leader():
     past = past_of(f"{THREE} check_quorum=on; timeout S1; run 100ms; {cuts}; run 700ms")
     roll_call = roll_calls.contacts_roll_call(past, 1)
     assert roll_call.count.agreed == (1,)
-    assert "your cut S2 → S1 at 100 ms stopped the response from S2" in summary(past, roll_call)
+    assert "your “Cut” action on S2 → S1 blocked the response from S2" in summary(past, roll_call)
 
 
 @pytest.mark.parametrize(
@@ -180,14 +180,14 @@ def test_the_responses_decide_a_win_without_a_majority():
     past = past_of(
         f"{THREE}; variant-on responses_are_votes; crash S3; timeout S1; timeout S2; run 25ms"
     )
-    assert summary(past, roll_calls.election_roll_call(past, 1)) == "S2 was counted wrongly"
+    assert summary(past, roll_calls.election_roll_call(past, 1)) == "S2 was wrongly counted"
 
 
 def test_a_counted_vote_of_an_earlier_term_is_named():
     held = f"crash S3; timeout S1; run 12ms; hold {VOTE}; cut S1 -> S2; timeout S1; release {VOTE}"
     past = past_of(f"{THREE}; variant-on stale_response_accepted; {held}; run 15ms")
     line = roll_calls.election_roll_call(past, 1).lines[1]
-    assert str(line.text) == "S2's vote of an earlier term was counted"
+    assert str(line.text) == "S2's vote from an earlier term was counted"
 
 
 @pytest.mark.parametrize(
@@ -206,7 +206,7 @@ def test_neither_an_unsent_copy_is_lost_nor_a_doomed_one_just_on_its_way():
     past = past_of(UNANSWERED)
     roll_call = roll_calls.copies_roll_call(past, 1, 2)
     assert summary(past, roll_call) == (
-        "your partition at 100 ms kept S1 from sending entry 2 to S2, and it will stop the copy to S3"
+        "the partition you created at 100 ms kept S1 from sending entry 2 to S2, and it will block the message to S3"
     )
     assert RecordOracle(past.moment).roll_call_faults(roll_call) == []
 
@@ -239,8 +239,8 @@ def test_a_counted_copy_is_not_told_by_an_earlier_refusal():
 @pytest.mark.parametrize(
     ("script", "action", "words"),
     [
-        ("crash S2; restart S2", "crash", "your crash of S2 at 100 ms"),
-        ("crash S2; wipe S2; run 5ms; restart S2", "wipe", "your wipe of S2 at 100 ms"),
+        ("crash S2; restart S2", "crash", "S2's crash at 100 ms"),
+        ("crash S2; wipe S2; run 5ms; restart S2", "wipe", "S2's disk wipe at 100 ms"),
     ],
 )
 def test_an_instant_fault_has_one_time(script, action, words):

@@ -20,7 +20,7 @@ def test_the_first_of_more_than_a_hundred_elections_explains_a_step_down():
     past = past_of(f"{LED}; partition S1 S2 | S3; run 25000ms; heal; run 300ms")
     assert past.host(3).server.current_term > 102
     cause = answer_to(past, "Why did S1 step down?").sentences[1]
-    assert "because your partition" in str(cause.text)
+    assert "because the partition" in str(cause.text)
 
 
 def test_a_request_with_copies_that_were_not_examined_is_not_in_the_log_twice():
@@ -33,5 +33,5 @@ def test_a_request_with_copies_that_were_not_examined_is_not_in_the_log_twice():
 def test_an_early_attempt_is_not_blamed_on_a_fault_that_came_after_the_next_attempt():
     steps = answer_to(past_of(MANY_ATTEMPTS), "How did Ann get").steps
     (step,) = (str(step.text) for step in steps if "appended as #2" in str(step.text))
-    assert "your cut" in step
+    assert "your “Cut" in step
     assert "crash" not in step

@@ -65,7 +65,7 @@ def test_a_follower_that_accepts_a_part_of_a_snapshot_has_not_stored_the_entry()
     accepted = next(it for it in exchanges_between(past, 1, 3) if it.agrees and it.is_stopped)
     assert not accepted.response.message.installed
     line = roll_words.line_of(past, roll_words.copies(2), [accepted], decides=True)
-    assert str(line.text) == "S3: its response was lost"
+    assert str(line.text) == "S3's response was lost"
 
 
 def test_a_follower_with_a_higher_term_does_not_challenge_the_leader():
@@ -86,9 +86,9 @@ def test_a_commit_names_the_counted_entry_only_if_it_is_a_later_one():
     past = past_of(
         f"{LED}; request x=1 to S1; until S2.last_log_index == 2; crash S1; timeout S2; run 100ms"
     )
-    assert "(S2 and S3) for entry 3." in text_of(past, "Why is x=1 committed?")
+    assert "(S2 and S3) had entry 3." in text_of(past, "Why is x=1 committed?")
     past = past_of(f"{LED}; request x=1 to S1; run 100ms")
-    assert "(S1 and S2)." in text_of(past, "Why is x=1 committed?")
+    assert "(S1 and S2) had it." in text_of(past, "Why is x=1 committed?")
 
 
 def test_an_unknown_commit_names_the_fault_that_stopped_the_heartbeat_with_the_news():

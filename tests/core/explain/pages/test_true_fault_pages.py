@@ -65,7 +65,7 @@ def test_a_fault_has_exactly_the_losses_that_blame_it(fault):
 def test_a_message_beyond_the_middle_of_a_blocked_link_arrives():
     script = f"{CLUSTER} latency=20ms; timeout S2; run 120ms; {HEARTBEATS}; run 15ms; partition S3"
     (page,) = pages(f"{script}; run 7ms", "What did")
-    assert "only messages that have not yet passed its middle" in page
+    assert "messages that haven't passed the halfway point" in page
 
 
 def test_a_dropped_heartbeat_is_not_blamed_for_later_responses():
@@ -84,14 +84,14 @@ def test_a_follower_also_lacks_the_entries_that_were_not_sent():
     script = f"{LED}; crash S3; request book Ann to S1 wait; run 20ms"
     script += '; request book Bob to S1 wait from C2; until committed("book Bob")'
     (page,) = pages(script, "What did")
-    assert "S3 still lacks entries 2 to 3" in page
+    assert "S3 is still missing entries 2–3" in page
 
 
 def test_two_drops_at_one_instant_have_a_page_each():
     script = f"{LED}; {HEARTBEATS}; drop Heartbeat S1 -> S2; drop Heartbeat S1 -> S3; run 20ms"
     assert [page.split(".")[0] for page in pages(script, "What did")] == [
-        "It stopped 1 heartbeat from S1 to S3",
-        "It stopped 1 heartbeat from S1 to S2",
+        "It blocked 1 heartbeat from S1 to S3",
+        "It blocked 1 heartbeat from S1 to S2",
     ]
 
 
@@ -112,4 +112,4 @@ def test_a_copy_that_a_disk_has_lost_is_not_said_to_be_stored():
     )
     past = past_of(script)
     commit = past.record(past.committed_at(1, 1)).find(LEADER_COMMITS)
-    assert "not all of them store entry 1" in reason_sentence(commit)
+    assert "not all of them have entry 1" in reason_sentence(commit)

@@ -34,15 +34,15 @@ def test_the_run_of_a_learner_fits(name):
         ("random-loss", "1046, 1445: A heartbeat from S1 to S2 was lost in the network."),
         (
             "overtaken-booking",
-            "800: Bob's booking from Bob to S3 was lost, because S3 had crashed.",
+            "800: Bob's booking from Bob to S3 was lost because S3 had crashed.",
         ),
-        ("overtaken-booking", "Without a response, Bob asks again in 103 ms."),
+        ("overtaken-booking", "If there's no response, Bob will retry in 103 ms."),
         ("split-votes", "In flight: a vote (term 4) from S3 to S1."),
         ("slow-network", "468: Action: set the latency to 200–250 ms."),
         ("slow-network", "S1 received a vote from S4. S1 ignored a response from the old term 5"),
-        ("outdated-candidate", "refused to vote for S2, because the log of S2 was less up-to-date"),
+        ("outdated-candidate", "refused to vote for S2 because S2's log was behind"),
         ("outdated-candidate", "Its timer had been running for 236 ms."),
-        ("redirected-to-crash", "last sent to S2. Ann asks again only when I say so."),
+        ("redirected-to-crash", "last sent to S2. Ann won't retry until I say so."),
         ("lost-booking", "Cem's booking from Cem to S3 was lost in the network."),
     ],
 )
@@ -55,7 +55,7 @@ def test_each_action_is_told_with_any_extension_or_bug(name):
     session = play(*RUNS[name])
     actions = len([*session.branch.act_numbers(0, session.count)])
     text = tutor_text(session)
-    assert text.count("Action: ") == actions or "The run is shortened" in text
+    assert text.count("Action: ") == actions or "To keep this short, the" in text
     assert "{" not in text
 
 
@@ -99,7 +99,7 @@ def test_a_recording_omits_what_it_lacks():
 
 def test_a_long_run_is_shortened_from_its_beginning():
     text = tutor_text(played(f"{ELECTED}crash S5\nrequests every 20ms\nrun 5s"))
-    assert "The run is shortened" in text
+    assert "To keep this short, the" in text
     assert "Action: crash S5." in text
     assert len(text.split()) <= MOST_WORDS
 

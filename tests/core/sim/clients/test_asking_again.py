@@ -83,7 +83,7 @@ def test_with_the_clock_a_client_can_ask_a_crashed_server():
         ("", "elect S2 with S3 but hold result", "no client gets a result"),
         ("", "request get from C1", "Bob is still waiting"),
         (NEW_LEADER, "wake C1 to S1", "S1 has crashed"),
-        (REPEATED, "wake C1 to S2", "Bob is not waiting"),
+        (REPEATED, "wake C1 to S2", "Bob isn't waiting"),
     ],
 )
 def test_an_impossible_move_says_why_and_changes_nothing(moves, move, reason):

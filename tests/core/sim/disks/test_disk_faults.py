@@ -156,14 +156,14 @@ def test_the_image_of_a_disk_contains_its_faults() -> None:
 
 def test_the_error_message_names_the_damaged_record() -> None:
     last = len(platter.encode_disk(DISKS["a log"])) * 8 - 1
-    with pytest.raises(platter.DamagedDiskError, match="record 4 on the disk"):
+    with pytest.raises(platter.DamagedDiskError, match="record 4 on its disk"):
         platter.decode_disk(damaged(DISKS["a log"], last), Replica())
-    with pytest.raises(platter.DamagedDiskError, match="record 1 on the disk"):
+    with pytest.raises(platter.DamagedDiskError, match="record 1 on its disk"):
         platter.decode_disk(damaged(DISKS["a log"], 0), Replica())
 
 
 def test_an_empty_disk_image_is_an_error() -> None:
-    with pytest.raises(platter.DamagedDiskError, match="term and the vote"):
+    with pytest.raises(platter.DamagedDiskError, match="term and vote"):
         platter.decode_disk(b"", Replica())
 
 

@@ -92,7 +92,7 @@ def test_a_silent_leader_is_not_said_to_be_paused(report):
 
 
 def test_one_line_has_no_span(report):
-    assert "only one time (2026-05-06, 07:00:01.000 UTC)" in report(n1=[(1, START)]).summary()[0]
+    assert "the same time (2026-05-06, 07:00:01.000 UTC)" in report(n1=[(1, START)]).summary()[0]
 
 
 def test_a_name_of_one_letter_is_no_article(report):
@@ -101,4 +101,4 @@ def test_a_name_of_one_letter_is_no_article(report):
 
 def test_a_known_leader_without_its_election_is_not_denied(report):
     found = report(n1=[(1, 'entering leader state: leader="Node at n1:1 [Leader]"')])
-    assert "no won election" in found.unchecked()
+    assert "didn't find an election" in found.unchecked()

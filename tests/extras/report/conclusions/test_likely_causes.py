@@ -44,13 +44,13 @@ LIKELY = {
 def test_a_problem_of_the_leader_is_the_likely_cause(tmp_path, problems):
     report = etcd(tmp_path, *ELECTIONS, *problems)
     (outage,) = [statement for statement in report.headlines() if "term 6." in statement.text]
-    assert "likely" in cause(report)
-    assert "likely" in outage.text
+    assert "Likely" in cause(report)
+    assert "Likely" in outage.text
 
 
 @pytest.mark.parametrize("problem", [write(21, "C", 3), heartbeat(19, "20ms")])
 def test_a_stall_of_a_follower_or_a_brief_one_is_only_possible(tmp_path, problem):
-    assert "possible" in cause(etcd(tmp_path, *ELECTIONS, problem))
+    assert "Possible" in cause(etcd(tmp_path, *ELECTIONS, problem))
 
 
 @pytest.mark.parametrize("problem", [write(5, "A", 2), write(50, "A", 9), closed(18, "B", "C")])
@@ -64,7 +64,7 @@ def test_the_cause_says_when_the_write_began(tmp_path):
 
 def test_an_error_is_the_cause_of_a_restart_before_the_election(tmp_path):
     lines = *start(0, "A", 4), (12, "A", PANIC), *start(15, "A", 5)
-    assert "ended with an error" in cause(etcd(tmp_path, *ELECTIONS, *lines))
+    assert "exited with an error" in cause(etcd(tmp_path, *ELECTIONS, *lines))
 
 
 def test_a_write_of_an_unknown_server_is_a_possible_cause_without_a_name(tmp_path):

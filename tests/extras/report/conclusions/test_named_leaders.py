@@ -41,7 +41,7 @@ def shown_roles(found):
 @pytest.mark.parametrize("line", OF_ANY_SERVER)
 def test_the_writer_can_be_the_leader_that_it_names(read, line):
     text = "\n".join(read(line).as_text())
-    assert "can be this leader itself" in text
+    assert "the two may be the same server" in text
     assert "followed" not in text
 
 
@@ -53,7 +53,7 @@ def test_the_window_does_not_show_the_writer_as_a_follower(read, line):
 @pytest.mark.parametrize("line", OF_FOLLOWERS)
 def test_a_line_of_followers_shows_a_follower(read, line):
     found = read(line)
-    assert "followed it" in found.headlines()[0].text
+    assert "was following it" in found.headlines()[0].text
     assert shown_roles(found) == ["follower"]
 
 

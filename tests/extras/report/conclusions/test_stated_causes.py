@@ -20,7 +20,7 @@ def test_the_report_says_how_long_a_server_has_not_responded(tmp_path):
     ("day", "since"), [("2026/01/06 ", "Jan 04 09:49:54"), ("", "48 h 11 min before 10:00:00")]
 )
 def test_the_advice_begins_before_the_last_response(tmp_path, day, since):
-    assert f"b:8300 from {since} on" in report(tmp_path, day + SILENT)
+    assert f"b:8300, starting at {since}" in report(tmp_path, day + SILENT)
 
 
 def test_a_time_of_syslog_without_a_host_hides_no_time(tmp_path):
@@ -50,7 +50,7 @@ def test_a_slow_sync_is_a_slow_disk_with_any_prefix(tmp_path):
 )
 def test_the_history_names_the_server_with_a_newer_term(tmp_path, text):
     told = report(tmp_path, f"2026/01/06 10:00:00 [ERR] raft: {text}")
-    assert "could not remain the leader, because b:8300 had a newer term" in told
+    assert "couldn't stay leader because b:8300 had a higher term" in told
 
 
 def test_a_brief_candidate_of_a_version_without_pre_votes_shows_an_election(tmp_path):

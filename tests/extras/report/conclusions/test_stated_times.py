@@ -48,26 +48,26 @@ def candidate(second, term):
 def test_the_count_of_elections_mentions_doubtful_attempts(report):
     asks = '[INFO]  raft: entering candidate state: node="Node at a:8300 [Candidate]" term='
     text = report("hashicorp-raft", rough(1, f"{asks}5"), rough(3, f"{asks}6"))
-    assert "1 attempt that can be an election or a pre-vote." in text
+    assert "1 attempt that could be either an election or a pre-vote." in text
 
 
 def test_a_voter_that_has_a_leader_is_named(report):
     refusal = "Rejecting vote request from 10.0.0.1:8300 since we have a leader: 10.0.0.3:8300"
     lines = candidate(2, 5), f"Jan 06 10:00:02 two consul[2]: raft: {refusal}", candidate(4, 6)
     text = report("hashicorp-raft", *lines)
-    assert "view of one. two regarded 10.0.0.3:8300 as the leader at 10:00:02." in text
+    assert "That's only what one saw. two saw 10.0.0.3:8300 as the leader at 10:00:02." in text
 
 
 GIVES_UP = rough(40, "[WARN] raft: Failed to contact quorum of nodes, stepping down")
 
 
 def test_a_leader_that_gives_up_has_had_none_since_that_moment(report):
-    assert "has had none since 10:00:40. " in report("hashicorp-raft", GIVES_UP)
+    assert "hasn't had one since 10:00:40. " in report("hashicorp-raft", GIVES_UP)
 
 
 def test_the_advice_begins_before_the_first_trouble_with_the_server(report):
     failure = rough(20, "[ERR] raft: Failed to heartbeat to 10.0.0.2:8300: i/o timeout")
-    assert "10.0.0.2:8300 from 10:00:15 on" in report("hashicorp-raft", failure, GIVES_UP)
+    assert "10.0.0.2:8300, starting at 10:00:15" in report("hashicorp-raft", failure, GIVES_UP)
 
 
 def test_the_history_shows_that_a_leader_without_a_term_stepped_down(report):
@@ -97,7 +97,7 @@ def test_the_first_time_and_the_advice_name_the_zone(report):
     )
     text = report("etcd", line)
     assert "since 10:00:09.000 UTC" in text
-    assert "from 10:00:04 UTC on" in text
+    assert ", get their logs, starting at 10:00:04 UTC" in text
 
 
 WAITING = "[WRN] JetStream has not established contact with a meta leader"

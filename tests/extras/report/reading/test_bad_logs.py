@@ -33,14 +33,14 @@ def test_logs_of_different_clusters(tmp_path: Path) -> None:
     path, two, _ = write_etcd_logs(tmp_path)
     two.write_text(two.read_text().replace("c0ffee", "beef"))
     assert fault(path, two) == (
-        "n2.log, line 2: this server is in the cluster beef, but n1.log is from the cluster c0ffee. Open only "
-        "the logs of one cluster."
+        "n2.log, line 2: this server is in cluster beef, but n1.log is from cluster c0ffee. Open logs from "
+        "one cluster at a time."
     )
 
 
 def test_a_log_without_a_line_about_raft(tmp_path: Path) -> None:
     path = write(tmp_path, "web.log", "GET / 200\n" * 20)
-    assert "web.log contains no line about Raft" in fault(path)
+    assert "web.log has no lines about Raft" in fault(path)
 
 
 def test_a_binary_file(tmp_path: Path) -> None:
@@ -66,20 +66,20 @@ def test_a_missing_file(tmp_path: Path) -> None:
 def test_an_expression_that_needs_years(tmp_path: Path) -> None:
     pattern = read_pattern("[[line]]\nexpression = '^(?P<server>(a|aa)+)$'\n", "own")
     path = write(tmp_path, "n1.log", f"abc\n{'a' * 100}c\n")
-    wanted = "n1.log, line 2: the expression “^(?P<server>(a|aa)+)$” needs too long for this line"
+    wanted = "n1.log, line 2: the expression “^(?P<server>(a|aa)+)$” takes too long on this line"
     assert wanted in fault(path, pattern=pattern)
 
 
 @pytest.mark.parametrize(
     ("text", "line", "wanted"),
     [
-        ("title = ", 1, "not a valid TOML file"),
+        ("title = ", 1, "isn't a valid TOML file"),
         ("title = 'x'", 0, "at least one “[[line]]”"),
         (f"titel = 'x'\n{LINE}", 1, "unknown key “titel”"),
         (f"unit = 'min'\n{LINE}", 1, "unknown unit “min”"),
         (LINE.replace("server", "sever"), 2, "unknown group “sever”"),
         (LINE.replace("(?P", "((?P"), 2, "is not valid"),
-        (f"time = '(\\d+)'\n{LINE}", 1, "needs a group “(?P<time>…)”"),
+        (f"time = '(\\d+)'\n{LINE}", 1, "needs a “(?P<time>…)” group"),
     ],
 )
 def test_a_mistake_in_a_pattern_file(text: str, line: int, wanted: str) -> None:

@@ -70,7 +70,7 @@ def test_one_control_character_does_not_make_a_log_binary(tmp_path: Path, contro
 
 def test_a_few_bytes_can_be_binary(tmp_path: Path) -> None:
     (path := tmp_path / "n1.log").write_bytes(b"\0\1\2")
-    with pytest.raises(UnreadableError, match="not a text file"):
+    with pytest.raises(UnreadableError, match="isn't a text file"):
         report(path)
 
 

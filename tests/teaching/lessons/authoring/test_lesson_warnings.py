@@ -76,7 +76,7 @@ def test_the_check_reports_commands_that_the_state_machine_does_not_know() -> No
     text = head + CRASH.replace("crash S1", "request x to S2\ncrash S1", 1)
     found = check_lesson(lambda _: read_lesson(text, "test"), {"test"})
     lines = [number for number, line in enumerate(text.splitlines(), 1) if "request" in line]
-    assert [fault.line for fault in found if "does not know" in fault.sentence] == lines
+    assert [fault.line for fault in found if "doesn't recognize" in fault.sentence] == lines
 
 
 def test_a_lesson_without_a_seed_is_checked_with_several_seeds() -> None:

@@ -69,7 +69,7 @@ class TestNumbersInExplanations:
     @pytest.mark.parametrize(
         ("because", "words"),
         [
-            ("Two. S2 did not answer.", "not the correct answer “3”"),
+            ("Two. S2 did not answer.", "not the correct answer, “3”"),
             ("Three of five have it.", "“of 5”, but the cluster has 3 servers"),
             ("Three: they are in term 4.", "mentions term 4, but the highest term is 2"),
             ("Three, up to index 12.", "mentions index 12, but the longest log ends at 2"),
@@ -97,7 +97,7 @@ class TestNumbersInExplanations:
         )
         assert faults(question + "Three, as always.", then="request x=1") == []
         (sentence,) = faults(question + "Two are enough.", then="request x=1")
-        assert "not the correct answer “Three”" in sentence
+        assert "not the correct answer, “Three”" in sentence
 
 
 COPIES = "How many hold x=1?\nanswer: copies('x=1')\nuntil: committed('x=1') and logs_agree\n"

@@ -99,7 +99,7 @@ crashed(S2)
         session, record = start_recording()
         session.seek(ms(100))
         session.dispatch(Crash(1))
-        with pytest.raises(RecordError, match="start of the recording"):
+        with pytest.raises(RecordError, match="point where you started recording"):
             record.lines([])
         assert record.count([]) == 0
 

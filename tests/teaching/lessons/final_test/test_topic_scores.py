@@ -13,7 +13,7 @@ TEST = lesson(
 
 def test_each_topic_of_a_test_has_a_separate_result() -> None:
     text = result_of_test(TEST, {"one": True, "two": False, "three": True})
-    assert "Correct answers: 2 of 3" in text
+    assert "You got 2 of 3" in text
     assert "(lesson:split-votes): 1 of 2" in text
 
 

@@ -34,14 +34,14 @@ def test_a_target_can_have_comparisons_parentheses_and_line_breaks():
 @pytest.mark.parametrize(
     ("body", "cause"),
     [
-        ("[a](entry:S2)", "write it like entry:S2 3"),
+        ("[a](entry:S2)", "write it like this: entry:S2 3"),
         ("[a](entry:S2 4-3)", "lower index first"),
         ("[a](card:S9)", "no server S9"),
         ("[a](message:RequestVot)", "“RequestVote”"),
         ("[a](fact:crashd(S1))", "“crashd”"),
         ("[a](fact:crashed(S1)", "closing parenthesis"),
         (QUESTION.replace("S2", "S8"), "no server S8"),
-        (QUESTION.replace("No", "Not [this](card:S1)"), "an answer cannot contain a link"),
+        (QUESTION.replace("No", "Not [this](card:S1)"), "answers can't contain links"),
     ],
 )
 def test_a_mistake_gets_one_message_with_its_cause(body, cause):

@@ -83,4 +83,4 @@ def test_a_mark_keeps_the_edition(form: str) -> None:
 def test_a_mark_that_students_would_see_is_a_mistake(text: str) -> None:
     (((kind, sentence), line),) = lesson(text).links.items()
     assert (kind, line) == ("mistake", 5)
-    assert sentence.startswith("students see “{window” as text")
+    assert sentence.startswith("students will see “{window” as plain text")

@@ -73,14 +73,14 @@ def test_text_and_code_can_contain_the_names_of_directives(part: str) -> None:
 )
 @pytest.mark.parametrize("following", ["```{hint} Press `K`.\n```", "Some text."])
 def test_an_error_names_the_line_whose_closing_fence_is_missing(block: str, following: str) -> None:
-    with pytest.raises(ScriptError, match=f"closing fence of line {FIRST_LINE} ") as caught:
+    with pytest.raises(ScriptError, match=f"block that starts on line {FIRST_LINE} ") as caught:
         mistakes(f"{block}\n\n{following}")
     assert caught.value.line == FIRST_LINE
 
 
 def test_a_closing_fence_of_quotation_marks_is_reported() -> None:
     ((sentence, line),) = mistakes("```{hint}\nPress K.\n’’’")
-    assert f"closing fence of line {line} " in sentence
+    assert f"block that starts on line {line} " in sentence
 
 
 @pytest.mark.parametrize("first_line", ["```{hint}", "```{notes}", "```python", "```"])
@@ -88,7 +88,7 @@ def test_a_text_or_code_that_contains_the_next_block_is_reported(first_line: str
     ((sentence, line),) = mistakes(
         f"{first_line}\nleader\n\n```{{until}} Crash S1.\ncrashed(S1)\n```"
     )
-    assert f"closing fence of line {line} " in sentence
+    assert f"block that starts on line {line} " in sentence
     assert line == FIRST_LINE
 
 

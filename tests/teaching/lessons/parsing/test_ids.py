@@ -55,7 +55,7 @@ def test_the_ids_of_removed_steps_lead_to_the_step_that_lists_them() -> None:
 
 
 def test_a_former_id_that_another_step_has_is_reported() -> None:
-    with pytest.raises(ScriptError, match="has the same id, “crash-it”"):
+    with pytest.raises(ScriptError, match="has the ID “crash-it”"):
         lesson(CRASH + CRASH.replace("# Crash it", "# Again {#again #crash-it}"))
 
 
@@ -74,7 +74,7 @@ def test_two_steps_with_the_same_id_are_reported() -> None:
         lesson(CRASH + CRASH)
     assert error.value.line == len((HEAD + CRASH).splitlines()) + 2
     assert error.value.message == (
-        "the step in line 8 has the same id, “crash-it”; give this step its own id, such as {#crash-it-2}"
+        "the step on line 8 already has the ID “crash-it”; give this one its own, such as {#crash-it-2}"
     )
 
 

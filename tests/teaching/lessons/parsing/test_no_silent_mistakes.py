@@ -232,7 +232,7 @@ def damaged(text, name):
 
     for broken in (name, f"{{{name}", f"{name}}}"):
         yield changed(first, f"{{{name}}}", broken), first + 1, r"write .*```\{"
-    yield changed(last, "```", ""), first + 1, "closing fence"
+    yield changed(last, "```", ""), first + 1, "block that starts on"
     for at in range(first + 1, last) if name not in ("file", "recording") else ():
         if ":" in lines[at]:
             yield changed(at, ":", ""), at + 1, "colon|such as “(S1|\\(a\\)): |because"
@@ -314,7 +314,7 @@ def test_color_codes_in_the_title_of_a_plan_are_named(plan_faults):
 )
 def test_a_plan_names_the_fences_that_it_does_not_read(first_line, plan_faults):
     faults = plan_faults(PLAN + slide(LOOK, f"{first_line} Is it?\n- [x] Yes\n"))
-    assert any(line == 7 and "is not a directive" in sentence for line, sentence in faults)
+    assert any(line == 7 and "isn't a directive" in sentence for line, sentence in faults)
 
 
 def test_a_plan_names_a_setting_in_the_first_line_of_a_moment(plan_faults):
@@ -351,7 +351,7 @@ def test_an_assignment_with_a_mistake_opens_and_keeps_its_fingerprint(broken):
 
 def test_an_assignment_that_cannot_open_names_the_broken_directive():
     text = PLAN + slide("1 point: **Mine**", "```predict Is it?\n- [x] Yes\n- [ ] No\n```")
-    with pytest.raises(ScriptError, match="is not a directive"):
+    with pytest.raises(ScriptError, match="isn't a directive"):
         read_assignment(text.encode())
 
 
@@ -362,7 +362,7 @@ def test_a_slide_warns_about_a_directive_without_braces():
 
 def test_a_slide_that_cannot_be_shown_names_its_unclosed_directive():
     (read,) = read_plan((PLAN + slide(LOOK, "```{moment}\n\n", SESSION)).encode()).slides
-    with pytest.raises(SlideError, match="closing fence of line 7 "):
+    with pytest.raises(SlideError, match="block that starts on line 7 "):
         result_of(preparing(read, None, ()))
 
 

@@ -108,15 +108,15 @@ def test_missing_pictures_are_omitted(tmp_path: Path) -> None:
         (svg("<use href='other.svg#part'/>"), "refers to “other.svg#part”"),
         (svg("<rect fill='url(other.svg#part)'/>"), "refers to “other.svg#part”"),
         (svg("<rect style='fill: URL( \"x.svg\" )'/>"), "refers to “x.svg”"),
-        (svg("<style>@import 'x.css';</style>"), "“@import” is not allowed in a style"),
-        (svg("<style>rect { fill: u\\72l(x.svg) }</style>"), "“\\” is not allowed in a style"),
+        (svg("<style>@import 'x.css';</style>"), "“@import” isn't allowed in a style"),
+        (svg("<style>rect { fill: u\\72l(x.svg) }</style>"), "“\\” isn't allowed in a style"),
         (svg("<style>re<![CDATA[ct { fill: url(x.svg) }]]></style>"), "refers to “x.svg”"),
         ("<!DOCTYPE svg SYSTEM 'x.dtd'>" + svg(), "DOCTYPE"),
         ("<!DOCTYPE svg [<!ENTITY e SYSTEM 'x'>]>" + svg("&e;"), "DOCTYPE"),
         ("<?xml version='1.0' encoding='utf-7'?>" + svg(), "UTF-8"),
-        (svg("<rect>"), "not a valid PNG, JPEG or SVG file"),
-        ("<html/>", "not with <html>"),
-        (svg(size=""), "size of the picture is missing"),
+        (svg("<rect>"), "it isn't a valid PNG, JPEG or SVG file"),
+        ("<html/>", "not <html>"),
+        (svg(size=""), "the picture doesn't have a size"),
         (svg(size="width='9em' height='9em'"), "“9em”"),
         (svg("<g/>" * 100_001), "too many elements"),
         ("<?xml-stylesheet type='text/css' href='x.css'?>" + svg(), "“<?xml-stylesheet”"),
@@ -207,7 +207,7 @@ def test_a_symbolic_link_to_a_picture_outside_the_folder_is_rejected(tmp_path: P
 @pytest.mark.posix("needs named pipes or devices")
 def test_a_named_pipe_is_rejected_without_opening_it(tmp_path: Path) -> None:
     os.mkfifo(tmp_path / "a.png")
-    with pytest.raises(ScriptError, match="not a regular file"):
+    with pytest.raises(ScriptError, match="it isn't a regular file"):
         shown(tmp_path, "a.png")
 
 

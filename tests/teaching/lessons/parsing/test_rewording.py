@@ -127,7 +127,7 @@ def test_was_between_an_answer_and_its_explanation_is_refused():
 
 
 def test_two_answers_cannot_have_the_same_first_wording():
-    with pytest.raises(ScriptError, match="line 12 also has the first wording “Two"):
+    with pytest.raises(ScriptError, match="line 12 also has the original wording “Two"):
         question(f"{FIRST}\nwas: Two.")
 
 

@@ -62,8 +62,8 @@ def test_the_report_names_the_belief_that_the_lesson_no_longer_has(path, lessons
 def test_the_report_separates_the_answers_to_an_earlier_text(path):
     Student(CHANGED, ProgressStore(path, "Ben")).answer(2)
     current, earlier, _ = report_text(class_report([CHANGED], [ProgressStore(path)])).split("\n\n")
-    assert current.endswith("100 % correct answers")
-    assert earlier.endswith(" 0 % correct answers to an earlier text of this lesson")
+    assert current.endswith("100% of answers correct")
+    assert earlier.endswith(" 0% of answers correct (on an earlier version of this lesson)")
 
 
 @pytest.mark.slow

@@ -137,7 +137,7 @@ def test_a_missing_drive_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyP
     )
     progress = DatabaseFile(path)
     assert progress.execute("SELECT 1") == [(1,)]
-    assert f" {tmp_path.anchor} cannot be used" in progress.problem
+    assert f" {tmp_path.anchor} can't be used" in progress.problem
 
 
 def test_a_locked_file_is_reported(other: sqlite3.Connection, path: Path) -> None:

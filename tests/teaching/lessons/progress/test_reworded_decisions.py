@@ -40,7 +40,7 @@ def test_the_report_of_a_final_test_has_todays_words(tmp_path, reword):
     store.asked(name_of_test(1), question_id(6), AskedQuestion(text="Do you?", test_length=10))
     store.answered(name_of_test(1), question_id(6), right=False, chosen="No, I don't")
     reword()
-    assert "answered “No vote”" in report_text(class_report([], [store]))
+    assert "answered “No, I don't”" in report_text(class_report([], [store]))
 
 
 def test_an_answer_keeps_its_numbers(reword):

@@ -350,7 +350,7 @@ class TestStudents:
         ("name", "words"),
         [
             ("  ", "empty"),
-            ("x" * 61, "at most 60"),
+            ("x" * 61, "the limit is 60"),
             ("ADA", "already"),
             ("a\x07b", r"U\+0007"),
         ],

@@ -94,7 +94,7 @@ def test_a_rejection_says_that_it_is_no_success():
 
 def test_a_legal_move_answers_with_rafts_reason():
     case = start_case().current.case
-    assert "S3 voted for S2, because" in case.why_wrong(case.value_of(Accusation(5, 0)))
+    assert "S3 voted for S2 because" in case.why_wrong(case.value_of(Accusation(5, 0)))
 
 
 def test_the_authors_words_replace_rafts_reason():
@@ -152,14 +152,14 @@ def test_a_case_with_one_illegal_move_passes_the_check():
     ("changes", "words"),
     [
         ({"head": case_head("")}, "Raft decides the same in each move"),
-        ({"head": case_head("vote_not_persisted")}, "in the moves 1 and 6"),
-        ({"moves": LATE_RESPONSE[:5]}, "violates no property"),
+        ({"head": case_head("vote_not_persisted")}, "moves 1 and 6"),
+        ({"moves": LATE_RESPONSE[:5]}, "doesn't violate any"),
         ({"rules": "vote-once, win, up-to-date, commit"}, "add “count-copies”"),
         ({"moves": (*LATE_RESPONSE, "restart S1")}, "move 9 has no effect"),
         ({"moves": [f"{move} `because: Fine.`" for move in LATE_RESPONSE[:7]]}, "move 5 is the illegal one"),
         (
             {"head": case_head("match_is_current_len", *LATE_RESPONSE[:5]), "moves": LATE_RESPONSE[5:]},
-            "acts before the first move",
+            "already has an effect before the case's first move",
         ),
         (
             {"head": case_head().replace("  whiteboard on\n", ""), "moves": ["crash S1", "crash S2", "crash S3"]},
@@ -174,17 +174,20 @@ def test_the_check_refuses_a_case_without_a_single_answer(changes, words):
 @pytest.mark.parametrize(
     ("step", "words"),
     [
-        (case_step(rules="vote-once, win"), "4 to 6 rules"),
+        (case_step(rules="vote-once, win"), "4 to 6 rule IDs"),
         (case_step(rules=f"{RULES}, vote-onc"), "Did you mean “vote-once”"),
         (case_step(rules=f"{RULES}, vote-once"), "listed twice"),
         (case_step(rules=f"{RULES}, heartbeat"), "cannot offer the rule"),
         (case_step(LATE_RESPONSE[:2]), "3 to 14 moves"),
-        (case_step((*LATE_RESPONSE, "run 5ms")), "must be one action"),
+        (case_step((*LATE_RESPONSE, "run 5ms")), "must be a single action"),
         (case_step((*LATE_RESPONSE, "whiteboard off")), "stay on"),
         (case_step((*LATE_RESPONSE, "crash S1 `if any_leader`")), "can only end with"),
-        (case_step().replace("\n- ", "\n"), "each in a line such as"),
+        (case_step().replace("\n- ", "\n"), "one per line, such as"),
         (case_step((*LATE_RESPONSE, "crash S1\n  because: It may.")), SECOND_REASON),
-        (case_step() + "```{do}\ncrash S1\n```\n", "no other work"),
+        (
+            case_step() + "```{do}\ncrash S1\n```\n",
+            "can't have other questions, tasks or later actions",
+        ),
     ],
 )
 def test_a_mistake_in_the_file_is_named(step, words):

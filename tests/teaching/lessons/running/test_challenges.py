@@ -166,7 +166,7 @@ class TestLessonChecker:
     @pytest.mark.slow
     def test_the_lesson_checker_reports_a_solution_that_does_not_reach_the_goal(self) -> None:
         assert faults() == []
-        assert "the solution does not finish" in faults(body=BODY.replace("crash S2\n", ""))[0]
+        assert "the solution doesn't finish" in faults(body=BODY.replace("crash S2\n", ""))[0]
 
     @pytest.mark.slow
     def test_the_lesson_checker_reports_a_solution_that_violates_the_rules(self) -> None:

@@ -88,7 +88,7 @@ def test_a_harmless_action_is_no_dead_end() -> None:
 @pytest.mark.parametrize(
     ("actions", "cause"),
     [
-        ([Partition(((4,),))], "leader S1 reaches"),
+        ([Partition(((4,),))], "leader, S1, can still reach"),
         ([Partition(((1,), (2, 3), (4, 5)))], "No group"),
     ],
 )
@@ -154,7 +154,7 @@ def test_waiting_too_long_is_a_dead_end_that_can_be_undone() -> None:
 @pytest.mark.slow
 def test_a_forbidden_action_is_named_as_the_cause() -> None:
     text = TWO_LEADERS.replace("\npartitioned", "\npartitioned and did(crash) == 0")
-    assert "you may not" in forecast(after(Crash(5), text=text)).dead_end.sentence
+    assert "you aren't allowed to" in forecast(after(Crash(5), text=text)).dead_end.sentence
 
 
 def test_a_message_that_comes_again_is_no_missed_moment() -> None:
@@ -239,4 +239,4 @@ def test_the_forecast_names_no_restarts_after_which_playing_loses_the_task() -> 
 def test_a_limit_of_crashes_counts_all_servers_together() -> None:
     text = CRASH_TWO.replace("crashed(S4) and", "did(crash) <= 2 and crashed(S4) and")
     found = forecast(after(*map(Crash, (3, 4, 5)), text=text))
-    assert "only 2 times in total" in found.dead_end.sentence
+    assert "2 times in total" in found.dead_end.sentence

@@ -68,7 +68,7 @@ def test_a_goal_that_only_needs_a_long_time_is_not_lost(goal):
 def test_the_endless_elections_of_a_minority_do_not_delay_a_loss():
     run = challenge("leader == S5", "acts: 1")
     make_move(run, Partition(((5,),)))
-    assert "no action left" in forecast_of(run).loss
+    assert "no actions left" in forecast_of(run).loss
 
 
 @pytest.mark.parametrize(("rules", "state"), [("allow: [copy, elect]", "lost"), ("", "open")])
@@ -79,14 +79,15 @@ def test_a_proof_must_hold_for_all_allowed_actions(rules, state):
 
 def test_a_lesson_says_why_its_task_is_lost():
     assert result_after(start_lesson(LOSE, BOARD), Copy(1, (2, 3))) == TaskResult(
-        "lost", "The task is now impossible: no server without x=1 can win any more."
+        "lost", "You can't finish the task from here: a server without x=1 can't win anymore."
     )
 
 
 def test_the_reason_for_a_loss_names_a_booking_by_its_passenger():
     run = step_of("replicating-a-command", "lose-an-entry")
     assert result_after(run, Restart(3), Copy(1, (3,))) == TaskResult(
-        "lost", "The task is now impossible: no server without Eve's booking can win any more."
+        "lost",
+        "You can't finish the task from here: a server without Eve's booking can't win anymore.",
     )
 
 

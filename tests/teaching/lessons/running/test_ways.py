@@ -43,7 +43,7 @@ def hints_of(run: LessonRun, *, has_acted: bool = True, names_move: bool = True)
 
 def test_a_proven_dead_end_names_the_reason() -> None:
     assert dead_end_of(after(Copy(1, (2,)), Copy(1, (3,)))).sentence == (
-        "The task is now impossible: no server without x=1 can win any more."
+        "You can't finish the task from here: a server without x=1 can't win anymore."
     )
 
 
@@ -61,7 +61,7 @@ def with_goal(goal: str, solution: str = "elect S2 with S3 S4") -> str:
 def test_with_a_bug_in_votes_only_an_entry_in_all_logs_is_safe() -> None:
     head = BOARD.replace("  request", "  variant-on no_log_check\n  request")
     assert forecast_of(after(Copy(1, (2, 3)), head=head)).next_move
-    assert "no server without x=1" in first_word(after(Copy(1, (2, 3, 4, 5)), head=head)).sentence
+    assert "a server without x=1" in first_word(after(Copy(1, (2, 3, 4, 5)), head=head)).sentence
 
 
 OVERWRITE = "elect S2 with S3 S4\nrequest x=2 to S2\ncopy S2 -> S1"
@@ -72,13 +72,13 @@ OVERWRITING = Elect(2, (3, 4, 5)), Request("x=2", 2), Copy(2, (1,))
     ("goal", "solution", "moves", "reason"),
     [
         ('leader.term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Crash(1)], "leader of term 1"),
-        ('term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Elect(5)], "S5 is in term 2"),
-        ("term_at(S5, 1) == 1", "copy S1 -> S5", OVERWRITING, "entry 1 of term 1"),
-        ('not has(S1, "x=1")', OVERWRITE, [Copy(1, (2, 3))], "S1 never deletes it"),
-        ('copies("x=1") == 0', OVERWRITE, [Copy(1, (2, 3))], "no server deletes it"),
+        ('term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Elect(5)], "S5 is already in term 2"),
+        ("term_at(S5, 1) == 1", "copy S1 -> S5", OVERWRITING, "entry from term 1 at index 1"),
+        ('not has(S1, "x=1")', OVERWRITE, [Copy(1, (2, 3))], "S1 will never delete it"),
+        ('copies("x=1") == 0', OVERWRITE, [Copy(1, (2, 3))], "no server will delete it"),
         ("answered == 0 and leader == S2", "elect S2 with S3 S4", [Copy(1, (2, 3))], "too many"),
         ("did(crash) < 2 and leader == S2", "elect S2 with S3 S4", [Crash(1), Crash(5)], "only once"),
-        ("term == 2 and vote_is_split", "elect S2\nelect S3", [Elect(2, (3, 4))], "S2 has won term 2"),
+        ("term == 2 and vote_is_split", "elect S2\nelect S3", [Elect(2, (3, 4))], "S2 won term 2"),
     ],
 )  # fmt: skip
 def test_what_cannot_be_reversed_is_told_at_once(goal, solution, moves, reason: str) -> None:
@@ -108,7 +108,10 @@ def test_a_bug_that_loses_terms_allows_no_proof_about_them(monkeypatch: pytest.M
 
 @pytest.mark.parametrize(
     ("part", "move", "reason"),
-    [("did(crash) == 0", Crash(5), "you may not"), ("S5.term == 1", Elect(5), "only go up")],
+    [
+        ("did(crash) == 0", Crash(5), "you aren't allowed to"),
+        ("S5.term == 1", Elect(5), "only go up"),
+    ],
 )
 def test_a_broken_limit_of_the_task_is_a_dead_end(part: str, move: Action, reason: str) -> None:
     text = LOSE.replace("any_leader", f"{part} and any_leader")
@@ -139,7 +142,7 @@ def test_a_move_that_only_spoils_the_solution_is_no_dead_end() -> None:
 def test_the_authors_hint_comes_before_the_next_move() -> None:
     assert hints_of(after(), has_acted=False) == [
         "S2 has an empty log.",
-        "S2 times out for term 2, and reaches S3 and S4.",
+        "S2 times out for term 2 and reaches S3 and S4.",
     ]
 
 
@@ -155,12 +158,12 @@ def test_the_opened_next_move_stays_open_after_a_move() -> None:
 def test_hints_continue_a_half_finished_election() -> None:
     written, idea, move = hints_of(after(Elect(2), ReachVoters(2, (3,))))
     assert written == "S2 has an empty log."
-    assert idea.startswith("An election is still open.")
-    assert move == "The vote request of S2 reaches S4."
+    assert idea.startswith("An election is still going on.")
+    assert move == "S2's vote request reaches S4."
 
 
 def test_hints_continue_the_students_own_election() -> None:
-    assert hints_of(after(Elect(5)))[-1].startswith("The vote request of S5 reaches")
+    assert hints_of(after(Elect(5)))[-1].startswith("S5's vote request reaches")
 
 
 def test_a_hint_names_the_command_that_a_click_sends() -> None:
@@ -181,8 +184,8 @@ def test_a_dead_end_gives_a_reason_for_each_alternative() -> None:
     head = BOARD.replace("to S1\n", "to S1\n  copy S1 -> S2 S3\n  request y=2 to S1\n")
     text = with_goal('copies("x=1") == 0 or copies("y=2") == 0', OVERWRITE)
     sentence = first_word(after(Copy(1, (2, 3, 4, 5)), text=text, head=head)).sentence
-    assert "has x=1" in sentence
-    assert "has y=2" in sentence
+    assert "will have x=1" in sentence
+    assert "will have y=2" in sentence
 
 
 @pytest.mark.slow

@@ -24,13 +24,13 @@ OLD_LOG_WINS = """3
 def test_each_move_is_told_in_plain_words() -> None:
     told = harm_story(LONGER_LOG, script_of(OLD_LOG_WINS))
     assert [move.text for move in told.story.moves] == [
-        "S1 wins term 1 with S2.",
-        "Ann books at S1.",
-        "S2 wins term 2 with S3.",
-        "Bob books at S2.",
+        "S1 wins term 1 with a vote from S2.",
+        "Ann asks S1 for a seat.",
+        "S2 wins term 2 with a vote from S3.",
+        "Bob asks S2 for a seat.",
         "S2 copies Bob's booking to S3, commits, and gives Bob his ticket.",
         "S1 sends Ann's booking to S3. S3 rejects the request. S1 steps down.",
-        "S1 wins term 3 with S2. S2 steps down.",
+        "S1 wins term 3 with a vote from S2. S2 steps down.",
         "S1 copies Ann's booking to S2. S2 deletes Bob's booking despite his ticket.",
     ]
 
@@ -43,7 +43,7 @@ def test_the_tickets_of_one_move_share_a_clause() -> None:
     text = harm_story(LONGER_LOG, script_of(moves)).story.moves[6].text
     assert (
         text
-        == "S2 copies the bookings of Bob and Cy to S3, commits, and gives Bob and Cy their tickets."
+        == "S2 copies the bookings for Bob and Cy to S3, commits, and gives Bob and Cy their tickets."
     )
 
 
@@ -103,7 +103,7 @@ def test_harm_after_a_wiped_disk_does_not_count() -> None:
     [
         ("no_sessions", "Ann gets two seats"),
         ("read_unconfirmed", "a client reads a stale value"),
-        ("several_changes_at_once", "S1 and S2 lead the same term"),
+        ("several_changes_at_once", "S1 and S2 are both leaders in the same term"),
         ("caller_supplies_term", "servers apply different commands at index 1"),
         ("apply_error_skips", "Ann and Bob get the same seat"),
     ],
@@ -178,7 +178,7 @@ OLD_TERM_ON_TWO = """
 def test_safe_counts_are_not_blamed_for_an_entry_of_an_old_term(safe_commit) -> None:
     moves = f"5\nelect S1 with S2 S3 S4{safe_commit}{OLD_TERM_ON_TWO}"
     reason = harm_story(FLEXIBLE, script_of(moves)).reason
-    assert "committed Ann's booking, although this entry is from an earlier term" in reason
+    assert "committed Ann's booking even though that entry is from an earlier term" in reason
     assert SAFE_COUNTS.format(servers=5) in reason
 
 

@@ -837,7 +837,7 @@ class TestCopies:
         mine.write_text(HAND_WRITTEN)
         os.utime(mine, (2**32, 2**32))
         protect(person, tmp_path / "copies").offer()
-        assert "older than the file “mine.raft”" in person.question().details
+        assert "older than “mine.raft”" in person.question().details
 
     def test_later_leaves_it_under_recent_and_does_not_ask_again(
         self, person: Person, shared_window: SharedWindow, tmp_path: Path

@@ -59,5 +59,5 @@ def test_the_last_note_offers_no_reason_of_another_event() -> None:
     controller, widget = SessionController(shipped("split-vote"), lambda: 0.0), CaptionWidget()
     controller.end()
     widget.show_caption(controller.caption)
-    assert widget.sentence.endswith("The split vote has only cost time.")
+    assert widget.sentence.endswith("The split vote only caused a delay.")
     assert not any("Why?" in label.text() for label in widget.findChildren(QLabel))
