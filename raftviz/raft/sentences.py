@@ -212,6 +212,12 @@ def split_reason(sentence: Phrase) -> tuple[Phrase, Phrase]:
     return sentence, NOTHING_SAID
 
 
+def about_each(reason: Phrase) -> Phrase:
+    """Return a reason that several servers share: “it had voted” becomes “each had voted”."""
+    pronoun, space, words = str(reason.parts[0] if reason.parts else "").partition(" ")
+    return Phrase(("each" + space + words, *reason.parts[1:])) if pronoun == "it" else reason
+
+
 def as_phrase(text: Text) -> Phrase:
     """Return a phrase with this text."""
     return text if isinstance(text, Phrase) else Phrase((text,))

@@ -3,7 +3,15 @@
 import pytest
 
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
-from raftviz.raft.sentences import about_message, as_template, capitalized, joined, say
+from raftviz.raft.sentences import (
+    about_each,
+    about_message,
+    as_template,
+    capitalized,
+    joined,
+    say,
+    split_reason,
+)
 
 S3, C1 = map(STANDARD_NAMING.mention, (3, -1))
 
@@ -51,3 +59,15 @@ def test_a_text_from_a_file_stays_as_it_is(text):
 
 def test_the_name_of_a_server_gets_no_capital_letter():
     assert str(capitalized(say("{me} won", me=Naming(("alpha",)).mention(1)))) == "alpha won"
+
+
+@pytest.mark.parametrize(
+    ("template", "shared"),
+    [
+        ("S2 voted no <because> it had voted", "each had voted"),
+        ("S2 voted no <because> its log was newer", "its log was newer"),
+        ("S2 voted no", ""),
+    ],
+)
+def test_a_shared_reason_is_about_each_server(template: str, shared: str) -> None:
+    assert str(about_each(split_reason(say(template))[1])) == shared

@@ -20,7 +20,7 @@ from raftviz.core.sim.events import Lost
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.raft.messages import AppendEntriesResponse, InstallSnapshotResponse, term_of
-from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, say, split_reason
+from raftviz.raft.sentences import NOTHING_SAID, Phrase, Text, about_each, say, split_reason
 
 
 @attrs.frozen
@@ -281,9 +281,7 @@ def _fragment(
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
         template = _BLAMING.get(situation if is_alone else "", "{blame} blocked {messages}")
-    reason = _reason(past, main)
-    if lines[1:] and str(reason).startswith("it "):
-        reason = Phrase(("each" + str(reason.parts[0]).removeprefix("it"), *reason.parts[1:]))
+    reason = about_each(_reason(past, main)) if lines[1:] else _reason(past, main)
     is_named = len(blamed) == 1 and blamed == blamed_by(each.blamed for each in earlier)
     return _filled(
         past,
