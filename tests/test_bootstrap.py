@@ -183,9 +183,9 @@ OUTPUTS = {
     "HTTPS_PROXY": "WARNING: Retrying (...) broken by 'ProxyError('Cannot connect to proxy.', ...",
     "network connection": "WARNING: ... NewConnectionError(...)\nERROR: No match",
     "disk is full": "ERROR: Could not install packages due to an OSError: [Errno 28] No space left on device",
-    "newer one": "ERROR: Package 'raftviz' requires a different Python: 3.11.7 not in '>=3.12'",
+    "Use a newer one": "ERROR: Package 'raftviz' requires a different Python: 3.11.7 not in '>=3.12'",
     "password": "ERROR: HTTP error 403 while getting https://index.example/attrs.whl",
-    "address of the index": "ERROR: No matching distribution found for attrs>=23.2",
+    "index address": "ERROR: No matching distribution found for attrs>=23.2",
     "64-bit Python": "ERROR: No matching distribution found for PySide6-Essentials>=6.11",
     "lines above": "W: odd\nE: Unable to locate package x\nbye\n",
 }
@@ -691,7 +691,7 @@ def test_an_environment_of_another_program_is_not_changed(start: Start) -> None:
     code, _, err = start()
 
     assert code == 2
-    assert "was not created by raftviz" in err
+    assert "an environment it didn't create" in err
     assert start.installs() == 0
 
 
@@ -759,7 +759,7 @@ def test_the_linked_environment_of_another_clone_is_kept(start: Start, linked: P
 def test_a_link_to_a_missing_folder_is_reported(start: Start, linked: Path) -> None:
     linked.rmdir()
 
-    assert f"a link to {linked}, which is not a folder" in start()[2]
+    assert f"a link to {linked}, which isn't a folder" in start()[2]
 
 
 @pytest.mark.slow
@@ -884,7 +884,7 @@ def test_a_read_only_clone_is_reported(start: Start) -> None:
     code, _, err = start()
 
     assert code == 2
-    assert "Cannot write to" in err
+    assert "Couldn't write to" in err
 
 
 @pytest.mark.slow

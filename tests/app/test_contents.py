@@ -147,7 +147,7 @@ def licenses(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_the_licenses_name_the_source_of_this_version_of_qt(licenses: Path) -> None:
-    assert f"the tag v{qVersion()} of https://" in (licenses / "README.txt").read_text("utf-8")
+    assert f"at tag v{qVersion()} of https://" in (licenses / "README.txt").read_text("utf-8")
 
 
 @pytest.mark.parametrize(

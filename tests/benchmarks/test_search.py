@@ -22,4 +22,4 @@ def test_a_row_tells_how_fast_and_how_little() -> None:
     assert figures["acts"] <= figures["script"]
     clean = {"runs": 1, "seconds": 1.0, "found": 0}
     result = {"variants": {"ack_before_commit": figures}, "second_worker": 2.0, "none": clean}
-    assert "2 of 2 searches" in next(broken_rules.lines(result))
+    assert "2 of 2 searches found" in next(broken_rules.lines(result))

@@ -45,7 +45,10 @@ def test_logs_that_begin_at_a_later_index_keep_their_numbers():
 
 
 def test_the_answer_says_what_it_assumes_about_earlier_entries():
-    assert "before index 8 are assumed to be" in analyze("index: 8\nS1: 4\nS2: 4").stdout
+    assert (
+        "before index 8 are assumed to be from term 1 and identical"
+        in analyze("index: 8\nS1: 4\nS2: 4").stdout
+    )
 
 
 def test_the_answer_quotes_the_prose_that_it_ignores():

@@ -29,7 +29,9 @@ def test_the_json_list_contains_invalid_lessons_with_their_errors(tmp_path: Path
     assert status == 0
     assert rows["figure-8"]["challenge"] is True
     assert rows["why-agree"]["challenge"] is False
-    assert rows["bad"]["fault"].startswith(f"{tmp_path / 'bad.md'}:1: the file must begin")
+    assert rows["bad"]["fault"].startswith(
+        f"{tmp_path / 'bad.md'}:1: the file must start with its settings"
+    )
 
 
 @pytest.mark.slow
@@ -77,10 +79,7 @@ def test_an_unsafe_picture_is_reported_with_file_and_line(tmp_path: Path) -> Non
     (tmp_path / "plan.svg").write_text("<svg width='9' height='9'><image href='/dev/ptmx'/></svg>")
     status, output = run("check", str(path))
     assert status == 1
-    assert (
-        f"{path}:10: the picture “plan.svg” cannot be shown: the file refers to “/dev/ptmx”"
-        in output
-    )
+    assert f"{path}:10: can't show the picture “plan.svg”: the file refers to “/dev/ptmx”" in output
 
 
 @pytest.mark.posix("needs named pipes or devices")

@@ -241,7 +241,7 @@ def test_an_edited_export_is_kept(out: str, old: bytes, new: bytes) -> None:
 @pytest.mark.long
 @pytest.mark.parametrize("out", ["handout.html", "out.pdf", "answers.html", "answers.pdf"])
 def test_the_message_says_whether_a_handout_has_the_answers(out: str) -> None:
-    assert ("with the answers" in raftviz(*ALL[out].split()).stdout) == ("--answers" in ALL[out])
+    assert ("with answers" in raftviz(*ALL[out].split()).stdout) == ("--answers" in ALL[out])
 
 
 @pytest.mark.slow

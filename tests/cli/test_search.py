@@ -99,7 +99,7 @@ def test_invalid_options_are_reported_with_exit_code_2(
 def test_a_file_that_cannot_be_written_is_reported(tmp_path: Path) -> None:
     result = search("--variant", "ack_before_commit", "--out", str(tmp_path / "no" / "x.raft"))
     assert result.exit_code == 2
-    assert "cannot be written" in result.output
+    assert "can't write" in result.output
 
 
 BEST = SearchFinding(

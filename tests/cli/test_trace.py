@@ -81,6 +81,7 @@ def test_a_file_that_cannot_be_written_is_reported(tmp_path: Path) -> None:
     result = raftviz("trace", "quiet-cluster", tmp_path / "nowhere" / "x.jsonl")
     assert result.exit_code == 2
     assert f"x.jsonl: {missing.value.strerror}" in result.stderr
+    assert "can't write" in result.stderr
 
 
 def test_an_interrupted_export_keeps_the_old_file(tmp_path: Path) -> None:
@@ -151,10 +152,10 @@ def test_a_seed_is_rejected_for_a_recording() -> None:
     ("data", "words"),
     [
         (b"", "line 1, column 1: the file is empty"),
-        (b'{"a": 1}\n', "line 1: this file is not a recording"),
+        (b'{"a": 1}\n', "line 1: this file isn't a recording"),
         (
             b'{"schema":"raftviz-trace","version":9,"servers":3}\n',
-            "line 1: field “version”: the recording has format version 9",
+            "line 1: field “version”: this recording uses format version 9",
         ),
     ],
 )
@@ -180,9 +181,9 @@ def test_an_invalid_recording_is_reported_with_its_file_and_line(
 
 
 def test_missing_and_unreadable_recordings_are_reported(tmp_path: Path) -> None:
-    with pytest.raises(UnreadableError, match="not found"):
+    with pytest.raises(UnreadableError, match="there's no file named"):
         open_recording(str(tmp_path / "none.jsonl"))
-    with pytest.raises(UnreadableError, match="cannot be read"):
+    with pytest.raises(UnreadableError, match="can't read"):
         open_recording(str(tmp_path))
 
 

@@ -54,7 +54,7 @@ def test_a_server_without_a_process_is_stopped(folder: Folder) -> None:
 
     assert (status.role, status.pid) == ("stopped", None)
     assert not admin.is_running(folder)
-    assert "S1 runs" not in error_of_client(folder)
+    assert "S1 is running" not in error_of_client(folder)
 
 
 @pytest.mark.slow

@@ -175,7 +175,7 @@ def test_no_server_has_applied_an_entry_that_can_be_lost():
 
 
 def test_a_majority_is_not_the_whole_reason_for_a_safe_entry():
-    assert ". Such a candidate's log would have a lower last term" in text_of(
+    assert "Such a candidate's log would have a lower last term" in text_of(
         "1,3 | 1,3 | 1,2", (1, 3)
     )
 
@@ -191,7 +191,7 @@ def test_fates_of_impossible_logs_have_a_caveat():
     answers = about("1 | 2")
     titles = [answer_text.group_title([fate]) for fate in answers.fates]
     assert [title.endswith("if this position were possible") for title in titles] == [True, True]
-    assert "can't happen, but" in str(answer_text.safety_forecast(answers))
+    assert "This position can't happen" in str(answer_text.safety_forecast(answers))
 
 
 def test_impossible_logs_promise_nothing_about_applying():

@@ -99,7 +99,7 @@ def test_the_answers_do_not_reveal_a_hidden_bug():
         (
             LONGER_WINS,
             "elect S4 with S1 S2",
-            ". Under the changed rule, S1 and S2",
+            "Under the changed rule, S1 and S2 won't vote",
         ),
     ],
 )

@@ -286,7 +286,7 @@ def test_pasted_text_is_a_position_if_its_first_row_is_a_log(text, is_meant):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ("", "has no logs"),
+        ("", "there are no logs"),
         ("1 | 112", "column 5: “112” could be one term or several"),
         ("S1: 1\nS2: 1 two", "line 2, column 7: expected an entry's term"),
         ("1 | 1.5", "found “1.5”"),
@@ -312,7 +312,7 @@ def test_pasted_text_is_a_position_if_its_first_row_is_a_log(text, is_meant):
         ("index,1,2,3\nS1,,1,2\nS2,,1", "an entry is missing"),
         ("S1,,1,,2\nS2,,1", "line 1, column 6: an entry is missing"),
         ("    1 2 3\nS1: 1 1 2\nS2:   **2**", "an entry is missing"),
-        ("S1: 1\nS2: 1\n- term 3", "the same way"),
+        ("S1: 1\nS2: 1\n- term 3", "name all the logs the same way"),
         ("S1: … 4 4\nS2: … 4", "how many entries the dots stand for"),
         ("1,2\n1,\n,", "line 3, column 1: this line could be an empty log"),
         ("(1,1), (1,2), (2,3)", "each pair could be a log or an entry"),

@@ -65,4 +65,4 @@ def test_falling_terms_cannot_occur_in_a_cluster_of_any_size():
 def test_the_terminal_gives_no_verdict():
     output = raftviz("analyze", LEADER_ALONE).output
     assert "safe" not in output
-    assert "No server" not in output
+    assert "Nobody" not in output

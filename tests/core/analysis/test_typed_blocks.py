@@ -91,7 +91,7 @@ def test_logs_with_indexes_keep_their_other_facts(text, read):
         ("S1\nIndex 1 2\nTerm 1\nS2\nIndex 1\nTerm 1", "each index on line 2 needs one term"),
         ("S1\nIndex 1\nTerm 1 2\nS2\nIndex 1\nTerm 1", "each index on line 2 needs one term"),
         ("S1\nIndex 1 3\nTerm 1 1\nS2\nIndex 1\nTerm 1", "must count up"),
-        ("S1\nIndex 1\nTerm 1\nS2\nIndex 2\nTerm 1", "line 5.*begins at index 2"),
+        ("S1\nIndex 1\nTerm 1\nS2\nIndex 2\nTerm 1", "line 5.*starts at index 2"),
         ("Server,Index,Term\nS1,1,N/A\nS2,1,1", "line 2.*whole numbers"),
         ('Server,Index,Term,Command\nS1,1,1,"put\nit"\nS1,2,3,del', "line 3.*needs a server"),
         ("S1: <2,3,put> <3,4,del>\nS2: <2,3,put>", "the term and which is the index"),

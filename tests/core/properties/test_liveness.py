@@ -177,7 +177,7 @@ def test_a_cluster_that_commits_nothing_is_not_live() -> None:
     dead = check_liveness(it.world, election_timeouts=5)
 
     assert dead is not None
-    assert "received a response" in dead.explanation
+    assert "hadn't received a response" in dead.explanation
     assert len(dead.servers) == 1
 
 

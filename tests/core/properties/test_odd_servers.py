@@ -103,8 +103,8 @@ def test_a_bug_of_one_server_violates_the_same_property_as_on_all_servers():
 
 
 @pytest.mark.parametrize(("settings", "assumption", "values"), [
-    (["clock 50% for S1"], leases.CLOCKS, ["S1", "50 %", "10 %"]),
-    (["clock 300% for S2", "clock 300% for S3"], leases.CLOCKS, ["S2", "S3", "300 %", "10 %"]),
+    (["clock 50% for S1"], leases.CLOCKS, ["S1", "50%", "10%"]),
+    (["clock 300% for S2", "clock 300% for S3"], leases.CLOCKS, ["S2", "S3", "300%", "10%"]),
     (["election-timeout 150..300ms for S2", "election-timeout 150..300ms for S3"], leases.SAME_LEASES, ["S2", "150 ms"]),
     (["election-timeout 150..300ms for S2", "option reads log for S3"], leases.SAME_LEASES, ["S2", "S3"]),
 ])  # fmt: skip

@@ -203,7 +203,7 @@ def test_a_message_that_changes_between_sending_and_delivery_is_reported(
             "ends with",
         ),
         ({"last_log_index": 4}, "“last_log_term” field is missing"),
-        ({"durable": "oldest write"}, "doesn't have one"),
+        ({"durable": "oldest write"}, "unfinished disk write, but this server doesn't have one"),
         ({"backlog": [9]}, "message “9”"),
         ({"machine": {"x": 1}}, "expected a string"),
         ({"curent_term": 1}, "unknown field “curent_term”. Did you mean “current_term”?"),

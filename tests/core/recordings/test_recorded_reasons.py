@@ -221,7 +221,7 @@ def test_a_recording_without_forms_keeps_a_true_sentence_after_a_rewording() -> 
     """Release 0ecc9d418 wrote this run, in which a bug makes a candidate misreport its log."""
     data = (FIRST_VERSION.parents[1] / "refusal-by-a-bug.jsonl").read_bytes()
     (refusal,) = filter(None, (it.find(REFUSE_VOTE_LOG_BEHIND) for it in read_bytes(data).records))
-    assert refusal.form == "usual"
+    assert refusal.form == "plain"
     assert reason_sentence(refusal).encode() not in data
 
 

@@ -92,7 +92,9 @@ def warnings_about(command, machine="map"):
 @pytest.mark.parametrize("machine", MACHINES)
 def test_a_warning_calls_a_command_unknown_exactly_if_it_is_not_executed(machine) -> None:
     commands = "k==1+1", "x=1;y=2", "get x?", "cas x, 1, 2", "lock C1,", "add 1", "+3", "book Ann"
-    unknown = [text for text in commands if "not know" in "".join(warnings_about(text, machine))]
+    unknown = [
+        text for text in commands if "doesn't recognize" in "".join(warnings_about(text, machine))
+    ]
     results = {text: MACHINES[machine].execute(text)[1] for text in commands}
     assert unknown == [text for text in commands if results[text] == INVALID_COMMAND]
 
@@ -104,7 +106,7 @@ def test_an_unusual_but_valid_command_in_a_scenario_causes_no_warning(line) -> N
 
 def test_the_warning_says_that_the_counter_only_reads_for_other_commands() -> None:
     (warning,) = warnings_about("add 1", "counter")
-    assert "treats it as “get”" in warning
+    assert "treats “add 1” as “get”" in warning
 
 
 def test_a_valid_command_that_a_person_mistypes_is_not_called_unknown() -> None:

@@ -365,7 +365,7 @@ def test_an_invalid_condition_is_an_error(text: str, words: str) -> None:
 
 @pytest.mark.parametrize("text", ["crashed(3)", "up('S1')", "votes(term)", "S1.term.term > 1"])
 def test_a_function_for_servers_rejects_other_values(world: World, text: str) -> None:
-    with pytest.raises(ScriptError, match="expects a server"):
+    with pytest.raises(ScriptError, match=r"(expects|must follow) a server"):
         parse_condition(text, 5).holds(world)
 
 

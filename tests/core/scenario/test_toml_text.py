@@ -34,7 +34,7 @@ def test_a_pattern_names_the_line_of_a_typographic_character(line: str, after: s
 
 
 def test_a_mapping_names_the_line_of_a_typographic_character() -> None:
-    with pytest.raises(ProgramError, match=r"Line 2\b"):
+    with pytest.raises(ProgramError, match=r"line 2\b"):
         read_mapping("[entry]\ntype = “x”\n")
 
 

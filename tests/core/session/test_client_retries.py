@@ -60,7 +60,9 @@ def test_a_step_tells_the_repetition(fault, words):
 
 
 def test_a_client_does_not_repeat_a_request_that_is_about_to_be_committed():
-    assert "no result" not in go_to_end(what_if(WRITTEN))
+    told = go_to_end(what_if(WRITTEN))
+    assert "didn't get a result" not in told
+    assert "no result" not in told
 
 
 @with_both
@@ -76,9 +78,7 @@ def test_a_client_that_has_failed_asks_the_leader_of_a_returning_majority():
 
 
 @with_both
-@pytest.mark.parametrize(
-    ("more", "words"), [("", "C1 waits"), ("request x=B to S1 wait", "C1 and C2 wait")]
-)
+@pytest.mark.parametrize(("more", "words"), [("", "C1"), ("request x=B to S1 wait", "C1 and C2")])
 def test_the_last_words_name_the_clients_that_were_made_to_wait(more, words, clock):
     go_to_end(detour := what_if(f"{WRITTEN} wait; {more}; crash S1; {clock}"))
-    assert detour.standstill == f"{words} until you choose “Ask again”. {QUIET}"
+    assert detour.standstill == f"{words} will keep waiting until you choose “Retry”. {QUIET}"

@@ -61,7 +61,7 @@ def test_a_saved_run_opens_with_its_new_server(tmp_path, name: str) -> None:
 def test_a_recording_must_create_a_server_before_its_events(tmp_path) -> None:
     grown().save(path := tmp_path / "run.jsonl")
     path.write_bytes(path.read_bytes().replace(b'"new-server"', b'"heal"'))
-    with pytest.raises(raftviz.Error, match="action yet"):
+    with pytest.raises(raftviz.Error, match="S4 hasn't been created"):
         raftviz.open(path)
 
 

@@ -239,7 +239,7 @@ def test_without_a_variant_an_exception_in_the_algorithm_is_not_caught(
 ) -> None:
     world = led_by(1)
     monkeypatch.setattr(worlds, "step", nonsense)
-    with pytest.raises(ValueError, match="no entry there"):
+    with pytest.raises(ValueError, match="no such entry"):
         perform(world, acts.Timeout(2))
 
 

@@ -46,7 +46,7 @@ def test_the_client_stays_at_a_server_that_knows_no_leader():
     session = after("partition S2", "request x=1 to S2 wait")
     told = [record for record in session.branch.records() if record.part == -1][-1]
     assert client(session).operation.attempts == 1
-    assert "and won't retry until" in str(reason_phrase(told.because[0]))
+    assert "won't retry until you say so" in str(reason_phrase(told.because[0]))
 
 
 @pytest.mark.parametrize(("wake", "answered"), [("to S3 wait", 1), ("to S2 wait", 0), ("", 1)])

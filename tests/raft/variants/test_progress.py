@@ -125,7 +125,9 @@ def test_even_majority_also_breaks_safety_between_two_odd_sizes_and_says_so() ->
     )
     _, checker = play(Case("even_majority", scenario, elections, 0, 0), with_variant=True)
     assert "leader_completeness" in {violation.property.name for violation in checker.violations}
-    assert "wrong even for 3 and 5 servers" in VARIANTS["even_majority"].explanation
+    assert "wrong even with 3 or 5 servers" in " ".join(
+        VARIANTS["even_majority"].explanation.split()
+    )
 
 
 def test_each_variant_that_slows_the_cluster_down_has_a_case() -> None:

@@ -12,7 +12,7 @@ so the picture has a candidate, and two messages on their way to S2 and S3:
 >>> sim.do("timeout S1\nrun 5ms")
 >>> picture = cluster_picture(still_frame(sim._session.moment), (600, 400))
 >>> picture.servers[0].words, [(token.face.words, token.trajectory.look.target) for token in picture.tokens]
-('candidate, term 1', [('vote S1?', 2), ('vote S1?', 3)])
+('candidate, term 1', [('vote for S1?', 2), ('vote for S1?', 3)])
 
 Layout
     The positions of the servers and clients in a given size. Its variable is called ``plan``.

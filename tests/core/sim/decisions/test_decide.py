@@ -59,7 +59,7 @@ def test_the_sentence_names_the_decision_and_does_not_defend_it() -> None:
     moment = played(DOUBLE_VOTE).moment
     assert moment_headline(moment, []).sentence == str(reason_title(moment.last.because[0]))
     assert moment.last.because[0].reason is DECIDED
-    assert "had not voted" not in " ".join(
+    assert "hadn't voted" not in " ".join(
         reason_sentence(explanation) for explanation in moment.last.because
     )
 

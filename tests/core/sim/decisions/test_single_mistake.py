@@ -117,10 +117,10 @@ def test_a_follower_knows_that_a_log_of_the_leader_s_term_matches(last_term, ind
     assert (safe and safe.index) == index
 
 
-def test_the_reason_for_a_vote_names_the_last_terms_before_the_lengths() -> None:
+def test_the_reason_for_a_vote_names_the_last_terms_with_the_lengths() -> None:
     session = played("server S1 term=1 log=1\nserver S2 term=1 log=1,1\ntimeout S1\nrun 5ms\n")
     clause = str(decision_of(session, 1, 2, "vote").clause)
-    assert "both logs ended in term 1, that of" in clause
+    assert "it ended at index 1 and your log ended at index 2, both in term 1" in clause
 
 
 @pytest.mark.parametrize(("log", "is_needed"), [("1", False), ("1,1", True), ("2", True)])

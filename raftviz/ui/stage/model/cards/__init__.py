@@ -11,7 +11,7 @@ an election. So the head of its row has its role and its vote, and its note says
 >>> sim.do("timeout S1\nrun 5ms")
 >>> row = logs_table(stage_state(sim._session.moment)).rows[0]
 >>> row.head.role, row.head.vote, row.note.lines
-('candidate', 'voted S1', ('has its own vote · needs 1 more',))
+('candidate', 'voted for S1', ('has its own vote · needs 1 more',))
 
 Card
     The box with one server's role, term, vote, log and state machine. A row has the values of one card.
