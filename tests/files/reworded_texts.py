@@ -1,4 +1,7 @@
-"""Rewords every text of a lesson or an assignment mechanically, as its author would by hand."""
+"""Rewords every text of a lesson or an assignment mechanically, as its author would by hand.
+
+A text that was reworded before keeps its “was:”, because work is stored under the first wording.
+"""
 
 import re
 from collections.abc import Iterator
@@ -8,6 +11,7 @@ NEW = "Reworded:"
 
 _OPENING = re.compile(r"(```\{(\w+)\}) ?(.*)")
 _ANSWER = re.compile(r"(- (?:\[.\] )?)(.+?)((?: `(?:if|because:|believes:) [^`]+`)*)")
+_WAS = re.compile(r" *was:")
 _CAPTION = re.compile(r'"([^"]*)"')
 _WITH_CAPTION = re.compile(r"(bookmark|branch|omits|slider) .*\"")
 _BOOKMARK_USE = re.compile(r'((?:diagram|from): )"?(.+?)"?')
@@ -38,12 +42,15 @@ def _behind(margin: str, text: str, *, with_was: bool) -> str:
 def _lines(text: str, *, with_was: bool) -> Iterator[str]:
     name, lines = "", text.splitlines()
     for at, line in enumerate(lines):
+        if _WAS.match(line):
+            yield line
+            continue
         new, was = line, ""
         if opening := _OPENING.fullmatch(line):
             name = opening[2]
             if name in _WITH_WAS and opening[3]:
                 new, was = f"{opening[1]} {NEW} {opening[3]}", opening[3]
-            elif name == "paragraph" and with_was:
+            elif name == "paragraph" and with_was and "was:" not in line:
                 new = f"{line} was: {' '.join(lines[at + 1 : lines.index('```', at)])}"
         elif line == "start: |":
             name = "start"
@@ -54,7 +61,7 @@ def _lines(text: str, *, with_was: bool) -> Iterator[str]:
         else:
             new, was = _reworded_line(name, line)
         yield new
-        if was and with_was:
+        if was and with_was and not _WAS.match(lines[at + 1]):
             yield f"{line.removesuffix(line.lstrip())}was: {was}"
 
 

@@ -151,7 +151,7 @@ def test_the_class_report_has_the_same_rows(progress, reword_course, lesson):
     reword_course()
     after = report(progress, lesson).replace(f"{NEW} ", "")
     # The row of a reworded decision ends with the author's question, without the sentence that the run adds.
-    assert after == re.sub(r"\? If you stay[^”]*", "?", before)
+    assert after == re.sub(r"\? If you (?:stay|don't),[^”]*", "?", before)
 
 
 def test_the_class_report_has_todays_words(progress, reword_course):

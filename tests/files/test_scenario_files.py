@@ -60,11 +60,11 @@ def test_built_in_scenarios_are_in_alphabetical_order() -> None:
         ("no/such/file.raft", "there's no file or scenario named “no/such/file.raft”"),
         pytest.param(
             "x" * 5_000,
-            "not found" if IS_WINDOWS else ": File name too long",
+            "no file or scenario named" if IS_WINDOWS else ": File name too long",
             id="long",
         ),
-        ("a\0b", "cannot be read"),
-        (".", ": Is a directory"),
+        ("a\0b", "can't read a"),
+        (".", "can't read .: Is a directory"),
     ],
 )
 def test_missing_and_unreadable_scenarios_are_reported(name: str, words: str) -> None:

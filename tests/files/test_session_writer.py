@@ -346,7 +346,7 @@ class TestUnwritableSessions:
     def test_a_cluster_whose_initial_log_contains_client_sessions_cannot_be_saved(self) -> None:
         log = Log([Entry(1, 1, Command("x=1", client=-1, serial=7))])
         session = Session.of_settings(Settings(start={1: Persistent(1, 0, log)}))
-        with pytest.raises(UnwritableError, match="settings of this cluster"):
+        with pytest.raises(UnwritableError, match="this cluster's settings"):
             written(session)
 
 

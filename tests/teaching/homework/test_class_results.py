@@ -133,7 +133,8 @@ def test_a_file_with_unchecked_code_is_not_said_to_have_fewer_points():
     problems = gradebook_of(
         unchecked, graded("Ada", student_id="x", file="b", correct_parts=1)
     ).problems
-    assert "2 in the first, and up to 6 in the second" in problems[0].sentence
+    assert "b from Ada (score: 2)" in problems[0].sentence
+    assert "Ada.file (score: up to 6)" in problems[0].sentence
 
 
 def test_a_file_that_was_handed_in_again_counts_instead_of_one_with_a_changed_item():

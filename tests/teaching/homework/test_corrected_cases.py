@@ -27,7 +27,7 @@ def test_a_version_can_store_all_accusations_of_the_largest_case():
 @pytest.mark.parametrize(
     ("corrected", "words"),
     [
-        (case_step().replace("confirmed", "had confirmed"), ", but every answer keeps its points."),
+        (case_step().replace("confirmed", "had confirmed"), "every answer keeps its points."),
         (case_step(rules=MORE_RULES), "has different steps or actions"),
     ],
     ids=["explanation", "rules"],

@@ -95,7 +95,7 @@ def test_the_facts_about_two_files_of_a_student_name_these_files(tmp_path):
     problems = [
         problem for problem in grade(tmp_path).problems if problem.cause is ProblemCause.DUPLICATE
     ]
-    assert [f"{Path(problem.file).name} of" in problem.sentence for problem in problems] == [
+    assert [f"{Path(problem.file).name} from" in problem.sentence for problem in problems] == [
         True,
         True,
     ]

@@ -79,8 +79,8 @@ class TestTheFile:
     @pytest.mark.parametrize(
         ("change", "cause"),
         [
-            (lambda data: data[:-40], "is incomplete ("),
-            (lambda data: data[: data.index("李".encode()) + 1], "is incomplete ("),
+            (lambda data: data[:-40], "is incomplete"),
+            (lambda data: data[: data.index("李".encode()) + 1], "is incomplete"),
             (lambda data: data.replace(b'"007"', b'"008"'), "was edited"),
             (lambda data: data.replace(b'"007"', b'"007'), "was edited"),
             (lambda data: data.replace(b'"version": 1', b'"version": 2'), "newer version"),

@@ -113,7 +113,7 @@ class TestFile:
     @pytest.mark.parametrize(
         ("head", "body", "message"),
         [
-            ("variant: hidden", TASK, "names of bugs"),
+            ("variant: hidden", TASK, "followed by bug names"),
             ("variant: vote_reset_in_term", TASK, "expected “hidden”"),
             ("variant: hidden vote_reset_in_trm", TASK, "Did you mean “vote_reset_in_term”"),
             ("minutes: 5", "\n# A\n\n```{compare}\n```\n", "variant: hidden"),
@@ -132,7 +132,7 @@ class TestFile:
             ("answers: rules", "answers: rules\nwithin: 1 s", "can only have one other line"),
             ("answers: rules", "answers: repairs", "mark exactly one"),
             ("answers: rules", "answers: repairs\nwithin: 1 s", "apart from its answers"),
-            ("{hint} if vote_not_persisted", "{hint} if no_sessions", "does not contain"),
+            ("{hint} if vote_not_persisted", "{hint} if no_sessions", "isn't listed"),
             ("{hint} if vote_not_persisted", "{paragraph} if disk", "only be followed by “if”"),
         ],
     )
@@ -238,7 +238,7 @@ class TestExplanationsDuringAHunt:
 
     def test_a_late_vote_is_from_its_own_term(self) -> None:
         causes = causes_in_hunt("stale_response_accepted", WIN_ELECTION, 1)
-        assert "S2's vote was from an earlier term (2" in causes
+        assert "S2's vote was from an earlier term (2)" in causes
 
     def test_a_follower_acknowledges_only_entries_that_it_has_confirmed(self) -> None:
         causes = causes_in_hunt("match_is_current_len", LEADER_COMMITS, 1)

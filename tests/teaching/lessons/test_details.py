@@ -90,7 +90,7 @@ def test_the_first_level_tells_a_commit_without_its_reason():
     session = open_session("new-leader")
     session.spoilers.staged = lambda: Staging(is_lesson=True)
     session.seek(612_000)
-    happened, _, _ = shown_page(session)[0].sentence.partition(". This entry is from")
+    happened, _ = shown_page(session)[0].sentence.split(". That entry is from")
     session.spoilers.level = BASIC
     assert shown_page(session)[0].sentence == f"{happened}."
 

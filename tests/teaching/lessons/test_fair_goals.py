@@ -67,7 +67,7 @@ def test_figure_8_knows_the_route_on_which_the_former_leader_deletes_the_booking
     moves += "; reach S1 -> S3; reach S1 -> S4; copy S1 -> S3; copy S5 -> S2"
     run = played(lesson_with("figure-8"), 1, moves)
     assert run.observer.challenge_result.acts == best_known(run.lesson)
-    assert "could still win" not in prose(run.lesson)[-1]
+    assert "still win" not in prose(run.lesson)[-1]
 
 
 def test_a_dropped_request_can_be_part_of_a_second_without_a_leader():
@@ -98,7 +98,9 @@ def test_waiting_is_no_failure(bug):
 
 def test_only_the_hunt_with_two_of_four_copies_explains_why_nothing_is_lost():
     def explains(bug: str) -> bool:
-        return any("members change" in text for text in prose(lesson_with("told-too-early", bug)))
+        return any(
+            "membership change" in text for text in prose(lesson_with("told-too-early", bug))
+        )
 
     assert (explains("even_majority"), explains("count_next_index")) == (True, False)
 

@@ -191,7 +191,7 @@ def test_the_first_stale_read_breaks_two_receipts() -> None:
 def test_a_heartbeat_that_erases_a_vote_does_not_sound_harmless() -> None:
     session = board("variant-on vote_reset_in_term; elect S1 with S2; copy S1 -> S2", "3")
     told = moment_headline(session.moment, []).sentence
-    assert told.endswith(". S2 forgot its vote for S1.")
+    assert told == "S2 heard from the leader, S1. S2 forgot its vote for S1."
 
 
 def test_a_heartbeat_before_a_question_on_the_whiteboard_mentions_no_timer() -> None:

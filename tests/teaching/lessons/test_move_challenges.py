@@ -115,7 +115,7 @@ def test_a_branch_that_leaves_the_preparation_cannot_win() -> None:
     run = LessonRun(read_lesson(text, "halves"))
     run.session.go_to_start()
     run.session.dispatch(Elect(1))
-    assert "before the" in run.observer.count_actions().obstacle(run.lesson.rules)
+    assert "before the challenge starts" in run.observer.count_actions().obstacle(run.lesson.rules)
 
 
 def test_a_later_vote_stands_at_its_own_place_and_names_its_election() -> None:

@@ -93,7 +93,8 @@ def test_each_text_keeps_its_first_wording(kind):
     ("module", "kind", "old", "new"),
     [
         (generator, "repeated_request", '"Never', r'"New words\nwas: Never'),
-        (generator, "repeated_request", 'question=f"', r'question=f"New words\nwas: '),
+        (generator, "partition", 'question=f"', r'question=f"New words\nwas: '),
+        (generator, "repeated_request", "C3 retries its request.", "New words."),
         (generator, "partition", 'f"Yes, ', r'f"New words {part}\nwas: Yes, '),
         (generator, "remaining_crashes", '"One', r'"New words\nwas: One'),
         (puzzles, "possible-logs", "{yes} ", r"{yes} New words\nwas: "),

@@ -79,13 +79,13 @@ def test_two_steps_with_the_same_id_are_reported() -> None:
 
 
 def test_two_questions_with_the_same_id_are_reported() -> None:
-    with pytest.raises(ScriptError, match=r"the question in line \d+ .*such as id: .*-2$"):
+    with pytest.raises(ScriptError, match=r"the question on line \d+ .*such as id: .*-2$"):
         lesson(PREDICTION + PREDICTION.replace("# ", "# Again: "))
 
 
 @pytest.mark.parametrize("own", ["", "Crash It", "crash it", "crash_it", "#a"])
 def test_an_invalid_id_is_reported(own: str) -> None:
-    with pytest.raises(ScriptError, match=r"lower-case words .* such as \{#crash-it\}"):
+    with pytest.raises(ScriptError, match=r"lowercase words .* such as \{#crash-it\}"):
         lesson(CRASH.replace("# Crash it", f"# Crash it {{#{own}}}"))
 
 

@@ -224,7 +224,7 @@ WRONG_PARTS = [
     ("```{write}\n```", "add the name of a rule"),
     ("```{write} leader_stays_in_higher_term\n```", "no exercise for the rule “steps_down”"),
     ("```{write} may_vot\n```", "Did you mean “may_vote”"),
-    ("```{write} may_vote\nreturn True\n```", "cannot contain text"),
+    ("```{write} may_vote\nreturn True\n```", "leave “{write}” empty"),
     ("```{write} leader_commit_index commit_any_trm\n```", "Did you mean “commit_any_term”"),
     ("```{write} may_vote commit_any_term\n```", "changes the rule “leader_commit_index”"),
     (

@@ -217,7 +217,7 @@ def test_a_named_pipe_is_rejected_without_opening_it(tmp_path: Path) -> None:
 )
 def test_damaged_pictures_are_rejected(tmp_path: Path, data: bytes) -> None:
     (tmp_path / "a.png").write_bytes(data)
-    with pytest.raises(ScriptError, match=r"is damaged|is not a valid PNG, JPEG or SVG"):
+    with pytest.raises(ScriptError, match=r"is damaged|isn't a valid PNG, JPEG or SVG"):
         shown(tmp_path, "a.png")
 
 
@@ -284,5 +284,5 @@ def test_a_painter_that_does_not_start_is_not_blamed_on_the_picture(
         "raftviz.teaching.lessons.parsing.pictures.python_command", lambda *_: command
     )
     (tmp_path / "a.svg").write_text(svg())
-    with pytest.raises(ScriptError, match=f"did not start .{cause}"):
+    with pytest.raises(ScriptError, match=f"didn't start .{cause}"):
         shown(tmp_path, "a.svg")

@@ -127,7 +127,7 @@ def test_a_file_of_a_newer_version_is_reported_and_not_changed(path: Path) -> No
 def test_a_file_with_the_name_of_the_progress_folder_is_reported(path: Path) -> None:
     progress = ProgressStore(path / "raftviz" / "progress.sqlite")
     assert can_complete_step(progress)
-    assert progress.problem.endswith(f"{path} cannot be used (Not a directory).")
+    assert progress.problem.endswith(f"{path} can't be used (Not a directory).")
 
 
 def test_a_missing_drive_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -144,7 +144,7 @@ def test_a_locked_file_is_reported(other: sqlite3.Connection, path: Path) -> Non
     progress = ProgressStore(path)
     assert can_complete_step(progress)
     assert progress.problem == (
-        f"Your progress in lessons is not saved: another program has locked {path}."
+        f"Your lesson progress isn't being saved: another program has locked {path}."
     )
 
 

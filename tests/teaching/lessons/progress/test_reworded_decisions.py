@@ -38,9 +38,9 @@ def test_a_class_that_spans_a_rewording_gets_one_row(tmp_path, reword, known):
 def test_the_report_of_a_final_test_has_todays_words(tmp_path, reword):
     store = ProgressStore(tmp_path / "progress.sqlite")
     store.asked(name_of_test(1), question_id(6), AskedQuestion(text="Do you?", test_length=10))
-    store.answered(name_of_test(1), question_id(6), right=False, chosen="No, I don't")
+    store.answered(name_of_test(1), question_id(6), right=False, chosen="No, I refuse")
     reword()
-    assert "answered “No, I don't”" in report_text(class_report([], [store]))
+    assert "answered “No vote”" in report_text(class_report([], [store]))
 
 
 def test_an_answer_keeps_its_numbers(reword):

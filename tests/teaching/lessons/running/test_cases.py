@@ -151,7 +151,7 @@ def test_a_case_with_one_illegal_move_passes_the_check():
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({"head": case_head("")}, "Raft decides the same in each move"),
+        ({"head": case_head("")}, "every move follows Raft's rules"),
         ({"head": case_head("vote_not_persisted")}, "moves 1 and 6"),
         ({"moves": LATE_RESPONSE[:5]}, "doesn't violate any"),
         ({"rules": "vote-once, win, up-to-date, commit"}, "add “count-copies”"),
@@ -177,11 +177,14 @@ def test_the_check_refuses_a_case_without_a_single_answer(changes, words):
         (case_step(rules="vote-once, win"), "4 to 6 rule IDs"),
         (case_step(rules=f"{RULES}, vote-onc"), "Did you mean “vote-once”"),
         (case_step(rules=f"{RULES}, vote-once"), "listed twice"),
-        (case_step(rules=f"{RULES}, heartbeat"), "cannot offer the rule"),
+        (case_step(rules=f"{RULES}, heartbeat"), "can't be used in a case"),
         (case_step(LATE_RESPONSE[:2]), "3 to 14 moves"),
         (case_step((*LATE_RESPONSE, "run 5ms")), "must be a single action"),
         (case_step((*LATE_RESPONSE, "whiteboard off")), "stay on"),
-        (case_step((*LATE_RESPONSE, "crash S1 `if any_leader`")), "can only end with"),
+        (
+            case_step((*LATE_RESPONSE, "crash S1 `if any_leader`")),
+            "only setting allowed after a move",
+        ),
         (case_step().replace("\n- ", "\n"), "one per line, such as"),
         (case_step((*LATE_RESPONSE, "crash S1\n  because: It may.")), SECOND_REASON),
         (

@@ -239,4 +239,4 @@ def test_the_forecast_names_no_restarts_after_which_playing_loses_the_task() -> 
 def test_a_limit_of_crashes_counts_all_servers_together() -> None:
     text = CRASH_TWO.replace("crashed(S4) and", "did(crash) <= 2 and crashed(S4) and")
     found = forecast(after(*map(Crash, (3, 4, 5)), text=text))
-    assert "2 times in total" in found.dead_end.sentence
+    assert "only crash servers 2 times in total" in found.dead_end.sentence

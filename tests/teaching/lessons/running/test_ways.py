@@ -71,13 +71,13 @@ OVERWRITING = Elect(2, (3, 4, 5)), Request("x=2", 2), Copy(2, (1,))
 @pytest.mark.parametrize(
     ("goal", "solution", "moves", "reason"),
     [
-        ('leader.term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Crash(1)], "leader of term 1"),
+        ('leader.term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Crash(1)], "to win term 1"),
         ('term == 1 and has(S2, "x=1")', "copy S1 -> S2", [Elect(5)], "S5 is already in term 2"),
         ("term_at(S5, 1) == 1", "copy S1 -> S5", OVERWRITING, "entry from term 1 at index 1"),
         ('not has(S1, "x=1")', OVERWRITE, [Copy(1, (2, 3))], "S1 will never delete it"),
         ('copies("x=1") == 0', OVERWRITE, [Copy(1, (2, 3))], "no server will delete it"),
         ("answered == 0 and leader == S2", "elect S2 with S3 S4", [Copy(1, (2, 3))], "too many"),
-        ("did(crash) < 2 and leader == S2", "elect S2 with S3 S4", [Crash(1), Crash(5)], "only once"),
+        ("did(crash) < 2 and leader == S2", "elect S2 with S3 S4", [Crash(1), Crash(5)], "once in total"),
         ("term == 2 and vote_is_split", "elect S2\nelect S3", [Elect(2, (3, 4))], "S2 won term 2"),
     ],
 )  # fmt: skip

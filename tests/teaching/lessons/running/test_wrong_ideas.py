@@ -38,7 +38,7 @@ def test_an_idea_that_fails_passes_the_check(preparation: str) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "words"),
     [
-        (BUG, "", "does not fail"),
+        (BUG, "", "doesn't fail"),
         ('copies("x=1") == 2 and ', "", "true before"),
         ("  crash S3", "", "nothing happens"),
         ("crash S3", "restart S3", "no effect"),
