@@ -6,7 +6,7 @@ from raftviz.raft import reasons as why
 
 ROWS: Rows = {
     why.LEADER_COMMITS: ReasonWords(
-        "{me} <committed> {up_to} <because> a majority ({holders}) had stored {index:entry}. That's enough "
+        "{me} <committed> {up_to} <because> a majority ({holders}) stored {index:entry}. That's enough "
         "because {index:entry} is from the current <term>, {term}.",
         exception="{me} <committed> {index:entry}, even though Raft doesn't allow it. The entry has to be "
         "from the current <term> ({term}) and stored on a majority. This one is[ from <term> {entry_term}], "

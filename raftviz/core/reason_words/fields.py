@@ -172,7 +172,7 @@ def _the_request(values: Values) -> str:
 @_phrase
 def _set_members(values: Values) -> str:
     old, *_ = read_members(values["members"])
-    return "started joint consensus between" if old else "set the membership to"
+    return "began joint consensus between" if old else "set the membership to"
 
 
 @_phrase

@@ -99,7 +99,7 @@ ROWS: Rows = {
         cases={"narrow": "missing #{index}"},
     ),
     why.REJECT_MISMATCH: ReasonWords(
-        "{me} had a different {index:entry}, <so> it rejected {leader}'s request. That entry was[ from <term> "
+        "{cause}, <so> it rejected {leader}'s request. That entry was[ from <term> "
         "{my_term}] in {me}'s log but[ from <term> {their_term}] in {leader}'s.",
         exception="{me} rejected {leader}'s request, even though the two logs matched before the new entries. "
         "Raft would accept that request.",

@@ -25,24 +25,24 @@ ENTRIES = r"#\d+(?:(?:, | and )#\d+)*"
 PREDICATES = {
     "crash": r"crash|stop\w* with an error",
     "restart": r"restart",
-    "pre-election": r"asked for pre-votes|(?:so it )?asked the other servers whether",
+    "pre-election": r"asked for pre-votes|asked the other servers if",
     "stop asking": r"stopped asking",
-    "election": r"start(?:ed|s)? (?:an )?election",
-    "give up": r"gave up (?:its|their) election",
-    "win": r"(?:won|wins?|became the leader|stay\w* the leader)\b[a-z ,]*? term (\d+)",
+    "election": r"start(?:ed|s)? (?:an )?election|tried again(?: in term|$)",
+    "give up": r"gave up its election|stopped being (?:a )?candidate",
+    "win": r"(?:won|wins?|became the leader|stay\w* leader)\b[a-z ,]*? term (\d+)",
     "step down": r"step(?:ped|s)? down|became a follower",
     "term": r"(?:moved|went back) to term (\d+)",
     "vote": r"(?:also )?vote[ds]? for S(\d+)",
     "kept vote": r"kept \w+ old votes? for S(\d+)",
     "lost vote": r"forg[eo]ts? \w+ votes? for S(\d+)",
-    "refusal": r"refused to vote|refuses?\b",
-    "rejection": r"reject(?:ed|s)? the request",
+    "refusal": r"refused to vote|voted no|refuses?\b",
+    "rejection": r"reject(?:ed|s)? (?:the|S\d+'s) request",
     "append": rf"appended (?:the command as )?({ENTRIES})",
     "deletion": rf"(?:delete[ds]?|loses?|lost) ({ENTRIES})",
-    "commit": rf"commit(?:ted|s)? ({ENTRIES})|commits?(?:$|,)|committed the repeated request",
-    "known commit": rf"(?:learn\w* that|mark\w*) ({ENTRIES}) (?:is|are|as) committed",
+    "commit": rf"commit(?:ted|s)? ({ENTRIES})|commits?(?:$|,| and )",
+    "known commit": rf"(?:learn\w* that|mark\w*) ({ENTRIES}) (?:is|are|as|had been) committed",
     "commit index": r"set \w+ commit index to (\d+)",
-    "snapshot": r"(?:took a snapshot|installed the snapshot|replaced (?=.* with a snapshot))[^#]*(?:#\d+, )*#(\d+)|(?:take|install)s? a snapshot",
+    "snapshot": r"(?:took a snapshot|installed S\d+'s snapshot|replaced (?=.* with a snapshot))[^#]*(?:#\d+, )*#(\d+)|(?:take|install)s? a snapshot",
 }
 
 BEGINNINGS = {Leader: "win", Candidate: "election", PreCandidate: "pre-election"}
@@ -149,13 +149,11 @@ def with_indexes(phrase):
 def statements(phrase, you=0):
     """Yield the subject and the rest of each sentence, once for each server. Resolve pronouns as a reader does."""
     text, subject = re.sub(r"\b[Yy]ou(rself)?\b", f"S{you}", with_indexes(phrase)), []
-    for sentence in re.split(
-        r"\. |\.$|; ", re.sub("Bad luck: |Before that, |the bookings of ", "", text)
-    ):
+    for sentence in re.split(r"\. |\.$|; ", re.sub("Bad luck: |the bookings for ", "", text)):
         start = re.match(rf"({NAMES}|It|They) (.*)", sentence)
         subject = (numbers(start[1]) or subject) if start else []
         for server in subject:
-            yield server, start[2].replace("itself", f"S{server}")
+            yield server, re.sub("itself|themselves", f"S{server}", start[2])
 
 
 def claims_of(phrase, you=0):
@@ -163,7 +161,7 @@ def claims_of(phrase, you=0):
     claims = set()
     for server, words in statements(phrase, you):
         for kind, pattern in PREDICATES.items():
-            for found in re.finditer(rf"(?:^|, | and )(?:{pattern})", words):
+            for found in re.finditer(rf"(?:^|, (?:so (?:it|they) )?| and )(?:{pattern})", words):
                 values = numbers("".join(found.groups(""))) or [None]
                 claims |= {(server, kind, value) for value in values}
         for entries, names in re.findall(rf"cop(?:y|ies) ({ENTRIES}) to ({NAMES})", words):
@@ -180,7 +178,7 @@ def false_claims(claims, facts):
 
 def saving_claims(phrase):
     """Yield the server, the verb and the object of each claim about saving."""
-    verbs = "saved|still saving|did not save"
+    verbs = "saved|didn't save"
     objects = rf"(?:its|their) vote|the new entr|the new term|the snapshot|{ENTRIES}"
     for server, words in statements(phrase):
         for verb, what in re.findall(rf"({verbs}) ({objects})", words):
@@ -220,4 +218,4 @@ def true_verb(session, wave, server, what):
         future.world.run_until(write.done_us)
         if survives():
             return "still saving"
-    return "did not save"
+    return "didn't save"

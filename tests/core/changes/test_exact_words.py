@@ -40,8 +40,8 @@ def test_each_vote_that_is_sent_too_early_has_its_own_caption(voter):
 
 def test_a_leader_counts_a_confirmation_and_does_not_know_what_is_saved():
     told = captions("variant log_not_persisted; timeout S1; run 50ms", "5 disk=0ms")
-    assert "S1 counted an acknowledgment of" in told
-    assert "had saved" not in told
+    assert re.search(r"S1 counted an acknowledgment of [^.]* from S3", told)
+    assert not re.search("had (saved|stored)", told)
 
 
 def test_a_kept_vote_is_no_new_vote():
@@ -52,7 +52,7 @@ def test_a_kept_vote_is_no_new_vote():
 
 def test_a_wave_does_not_name_the_mistake_of_a_hidden_bug():
     told = captions(SECOND_ELECTION, hidden=["vote_never_reset"])
-    assert "so it tried again" in told
+    assert "S3 refused to vote for S2" in told
     assert "old vote" not in told
 
 
@@ -60,13 +60,13 @@ def test_a_move_does_not_name_the_mistake_of_a_hidden_bug():
     session = board("variant-on vote_reset_in_term; elect S1 with S2; copy S1 -> S2", "3")
     assert "forgot its vote" in moment_headline(session.moment, []).sentence
     session.history.hidden_variants = frozenset({"vote_reset_in_term"})
-    assert moment_headline(session.moment, []).sentence.endswith("reached S2.")
+    assert moment_headline(session.moment, []).sentence == "S2 heard from the leader, S1."
 
 
 def test_a_pre_candidate_has_no_election_to_give_up():
     told = captions("timeout S1; run 200ms; timeout S2; run 20ms", "3 disk=0ms pre_vote=on")
     assert "S2 stopped asking" in told
-    assert "gave up" not in told
+    assert "stopped being a candidate" not in told
 
 
 def test_the_lost_request_of_a_client_is_no_response():
@@ -85,7 +85,7 @@ def test_a_story_tells_why_a_winner_does_not_end_the_time_without_a_leader():
     )
     _, found = consequence(script.replace("; ", "\n"), 0, voter=5, head=head, name="lead")
     assert "no leader" in found.yours.ending
-    assert re.search(r"S4 wins term 6 [^.]*, and steps down\. S2 wins", found.yours.texts[-1])
+    assert re.search(r"S4 wins term 6 [^.]* and steps down\. S2 wins", found.yours.texts[-1])
 
 
 def test_a_caption_and_a_story_name_the_same_votes():

@@ -8,10 +8,11 @@ import pytest
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.outcomes import moment_headline
-from raftviz.core.explain.events.wave_text import wave_headline
+from raftviz.core.explain.events.wave_text import wave_clauses, wave_headline
 from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.explain.wordings import change_words, count_text
 from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
+from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.reference.catalogue import CHANGES
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move, moves_until, rests
@@ -76,10 +77,20 @@ def scripted_moves(bug=""):
 ONLY_WITH_BUGS = {
     "kept vote": lambda: scripted_steps("vote_never_reset"),
     "lost vote": lambda: scripted_steps("vote_reset_in_term"),
-    "did not save": lambda: scripted_steps("vote_never_saved"),
+    "didn't save": lambda: scripted_steps("vote_never_saved"),
     "commit index": lambda: scripted_steps("commit_index_decreases", script=LATE_REQUEST),
 }
 """For each kind of claim that correct Raft never causes, the steps of a run that causes it."""
+
+
+SIDE_EFFECTS = {
+    **dict.fromkeys(("win", "commit"), ("append",)),
+    "deletion": ("append", "give up", "stop asking"),
+    **dict.fromkeys(
+        ("vote", "refusal", "rejection", "append", "snapshot"), ("give up", "stop asking")
+    ),
+}
+"""For a kind of claim, the other changes of the same server that a caption leaves to the stage."""
 
 
 def ended_moves(session):
@@ -96,17 +107,31 @@ def counterexample(bug):
 
 
 def untold_by_wave(facts, claims, phrase):
-    """Return the facts that a wave omits, apart from those that follow from its claims."""
+    """Return the facts that a wave omits, apart from those that follow from its claims or are side effects."""
     told = set(claims)
     for server, words in oracle.statements(phrase):
         told |= {(server, "term", int(term)) for term in re.findall(r"term (\d+)", words)}
     for server, kind, value in claims:
+        told |= {
+            fact for fact in facts if fact[0] == server and fact[1] in SIDE_EFFECTS.get(kind, ())
+        }
         if kind in ("crash", "restart"):
             told |= {fact for fact in facts if fact[0] == server}
+        elif kind == "election":
+            told.add((server, "vote", server))
         elif kind in ("commit", "known commit", "snapshot") and value:
             kinds = "commit", "known commit"
             told |= {(server, kind, index) for kind in kinds for index in range(value + 1)}
             told |= {fact for fact in facts if fact[:2] == (server, "commit index")}
+    if "canceled the membership change" in str(phrase):
+        told |= {
+            fact for fact in facts if fact[1] == "append" and fact[0] in phrase.items[0].servers
+        }
+    if claims:  # Beside any other change, a new term and a rising commit index are routine.
+        told |= {fact for fact in facts if fact[1] in ("term", "known commit")}
+        told |= {
+            (server, "commit index", at) for server, kind, at in facts if kind == "known commit"
+        }
     # A refusal, a rejection or a repeated question changes no state, so a step can pass it.
     return {fact for fact in facts - told if {"refusal", "rejection", "again"}.isdisjoint(fact)}
 
@@ -165,7 +190,15 @@ def move_faults(moves):
 def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
     seen = set()
     assert not [fault for seed in seeds for fault in wave_faults(random_steps(seed), seen)]
-    assert seen == {*oracle.PREDICATES, "saved", "still saving"} - ONLY_WITH_BUGS.keys()
+    assert seen - {"term"} == {*oracle.PREDICATES, "saved"} - ONLY_WITH_BUGS.keys()
+
+
+def test_the_oracle_recognizes_a_new_term_which_captions_seldom_tell():
+    session = led("crash S5; request x=1 to S1", "disk=0ms")
+    [*presses(session, 6)]
+    play(session, "crash S1; restart S5; timeout S5").step_whole()
+    wave = session.wave_of(session.told_moment)
+    assert (2, "term", 2) in oracle.claims_of(Voice(wave.end.naming).tell(*wave_clauses(wave)))
 
 
 @pytest.mark.slow
@@ -245,10 +278,12 @@ def test_the_comparison_finds_a_wrong_verb_in_each_kind_of_text(monkeypatch):
     }
 
 
-@pytest.mark.parametrize("verb", [change_words.SAVED, change_words.SAVING, change_words.UNSAVED])
-def test_the_comparison_finds_a_false_claim_about_saving(monkeypatch, verb):
+@pytest.mark.parametrize(
+    ("verb", "bug"), [(change_words.SAVED, "vote_never_saved"), (change_words.UNSAVED, "")]
+)
+def test_the_comparison_finds_a_false_claim_about_saving(monkeypatch, verb, bug):
     monkeypatch.setattr(count_text, "saving_words", lambda *_: verb)
-    faults = wave_faults(scripted_steps("vote_never_saved"), set())
+    faults = wave_faults(scripted_steps(bug, "disk=20ms"), set())
     assert "saving" in (fault for fault, *_ in faults)
 
 

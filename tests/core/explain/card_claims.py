@@ -24,12 +24,12 @@ def _needs_own_entry(moment, me, term):
 
 # Each function gets the moment, the server of the card, and all numbers in the matched text.
 CLAIMS = {
-    r"#\d+ confirmed by( S\d)+": _have_confirmed,
+    r"#\d+ acknowledged by( S\d)+": _have_confirmed,
     r"^votes from( S\d)+": _have_voted,
-    r"waits for an entry of term \d+": _needs_own_entry,
-    r"needs|is enough|waits for #": lambda moment, _: not moment.hides_bug,
-    r"lacks entry \d+": lambda _, me, index: me.log.last_index < index,
-    r"entry \d+ (has|of) term \d+": lambda _, me, index, term: me.log.term_at(index) == term,
+    r"waiting for an entry from term \d+": _needs_own_entry,
+    r"needs|never get enough|waiting for #": lambda moment, _: not moment.hides_bug,
+    r"missing entry \d+": lambda _, me, index: me.log.last_index < index,
+    r"entry \d+ (has|from) term \d+": lambda _, me, index, term: me.log.term_at(index) == term,
 }
 
 

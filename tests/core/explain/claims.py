@@ -64,8 +64,8 @@ def _page_texts(page, moment, number):
     }
     for part in (part for part in page.sentences if part.events[:1] == (number,)):
         text = str(part.text)
-        for clause in re.finditer(rf"{NAMES} (?:each )?refused, because [^,.]*", text):
-            yield from ((refusals[server], clause[0]) for server in ids(clause[1]))
+        for clause in re.finditer(rf"{NAMES} (?:voted no|refused) because [^,.]*", text):
+            yield from ((refusals.get(server, number), clause[0]) for server in ids(clause[1]))
             text = text.replace(clause[0], "")
         yield number, text
 
@@ -136,98 +136,101 @@ def ids(names):
 
 
 NAMES = r"(S\d(?:(?:, | and )S\d)*)"
+LAST_TERM = r"(?:same|S\d's) last term"
 LOGS = "log_is_up_to_date", "last_log"
 WINS = "quorum", "has_won"
 COMMITS = "leader_commit_index", "replicated_index"
 
 CLAIMS = {
     # Elections
-    r"(?:because the|The) log of S\d was less up|my log (?:is|was) newer": lambda e: (
+    r"because S\d's log was behind|my log (?:is|was) newer": lambda e: (
         e.is_behind and e.follows(*LOGS)
     ),
-    r"because the log of S\d was at least|was up-to-date": lambda e: (
+    r"(?:because|and) S\d's log was at least|was up-to-date": lambda e: (
         not e.is_behind and e.follows(*LOGS)
     ),
-    r"although the log of S\d was less": lambda e: e.is_behind,
-    r"its log is less up-to-date than": lambda e: e.follows(*LOGS),
-    r"^. \w+ (?:for )?S\d / last term|^✗ \w+ S\d / by the changed rule / last term": lambda e: (
+    r"even though S\d's log was behind": lambda e: e.is_behind,
+    r"[Ii]ts log is less up-to-date than": lambda e: e.follows(*LOGS),
+    rf"^. \w+ (?:for )?S\d / {LAST_TERM}|^✗ \w+ S\d / under the changed rule / {LAST_TERM}": lambda e: (
         e.reads("lastLogTerm")
     ),
-    r"^(?!.*request)✗.* log length (\d+)": lambda e, length: (
+    r"^(?!.*request)✗.* log (?:length|is \w+) \((\d+)": lambda e, length: (
         e.reads("lastLogIndex") and e.sender.log.last_index == length
     ),
-    r"had not voted for another server in term (\d+)": lambda e, term: (
+    r"hadn't voted for anyone else in term (\d+)": lambda e, term: (
         sum(voted == term for voted, _ in e.votes_of(e.me.id)) == 1
     ),
-    r"had already voted (?:for \w+ )?in term|only one vote per term|/ voted (?:S\d|for itself) in term": lambda e: (
+    r"had already voted (?:for \w+ )?in term|only one vote per term|^✗.*/ voted for (?:S\d|itself) in term": lambda e: (
         e.follows("vote_in_term", "vote_after_lost_quorum")
     ),
-    rf"(?:with|got|has) the votes? of {NAMES}": lambda e, names: all(
+    rf"(?:with|got|has) votes from {NAMES}": lambda e, names: all(
         e.me.id in {whom for _, whom in e.votes_of(voter)} for voter in ids(names)
     ),
-    r"are a majority, so|If no candidate gets a majority|If a majority answers|only if .* majority|because a majority (?:of the servers )?would": lambda e: (
+    r"are a majority, so|If nobody gets a majority|If a majority says yes|only start an election if .* majority|because a majority (?:of the servers )?would": lambda e: (
         e.follows(*WINS)
     ),
-    r"needs \d+ votes? to win|so far, and needs": lambda e: e.follows(),
+    r"[Ii]t takes \d+ (?:votes? )?to win": lambda e: e.follows(),
     r"^S(\d) voted for S(\d) in term (\d+)\.": lambda e, voter, whom, term: (
         (term, whom) in e.votes_of(voter)
     ),
     r"only a group with a majority": lambda e: e.follows(*COMMITS),
-    r"is committed and executed": lambda e: e.follows("may_answer"),
-    r"asked all other servers": lambda e: e.follows("vote_request_recipients"),
+    r"was committed and executed": lambda e: e.follows("may_answer"),
+    r"asked all the other servers": lambda e: e.follows("vote_request_recipients"),
     # Commits
-    r"(?:which|This entry|because entry \d+) is from the current term (\d+)": lambda e, term: (
+    r"(?:That entry|because entry \d+) is from the current term(?:, | \()(\d+)": lambda e, term: (
         e.me.log.term_at(e.me.commit_index) == term and e.follows("leader_commit_index")
     ),
-    rf"a majority \({NAMES}\) stores|counted a majority \({NAMES}\)(?! of the old)": lambda e, names: (
+    rf"a majority \({NAMES}\) stored|knew a majority \({NAMES}\) had": lambda e, names: (
         e.is_majority(ids(names)) and ids(names) <= e.holders(e.me.commit_index) and e.follows()
     ),
-    r"because (?:it counted )?a majority \(": lambda e: e.follows(*COMMITS),
-    r"A majority stores": lambda e: e.is_majority(e.holders(e.value("index"))),
-    r"from the earlier term (\d+)": lambda e, term: term < e.me.current_term,
-    r"counts copies only for": lambda e: e.follows("leader_commit_index"),
+    r"(?:because|knew) a majority \(": lambda e: e.follows(*COMMITS),
+    r"A majority has it|The entry is stored on a majority": lambda e: e.is_majority(
+        e.holders(e.value("index"))
+    ),
+    r"entry is from an earlier term \((\d+)": lambda e, term: term < e.me.current_term,
+    r"only counts copies of": lambda e: e.follows("leader_commit_index"),
     r"S\d ha[sd] committed (?:all entries up to )?entry (\d+)": lambda e, index: (
         e.sender.commit_index >= index
     ),
-    r"learned (?:that entry .* is committed|of the commit)|S\d learned that [^.]* (?:is|are) committed": lambda e: (
+    r"S\d learned that [^.]* had been committed": lambda e: (
         e.sender.commit_index >= e.me.commit_index and e.has(e.sender.log, e.me.commit_index)
     ),
     # Logs
-    r"confirmed that it stores (?:all entries up to )?entry (\d+)": lambda e, index: (
+    r"acknowledged that it had (?:all entries up to )?entry (\d+)": lambda e, index: (
         getattr(e.flight.message, "match_index", index) >= index
     ),
-    r"This means that S(\d) stores": lambda e, server: server in e.holders(e.value("index")),
-    r"already matched up to entry (\d+)": lambda e, last: all(
+    r"That means S(\d) has": lambda e, server: server in e.holders(e.value("index")),
+    r"already matched S\d's up to entry (\d+)": lambda e, last: all(
         e.has(e.sender.log, index) for index in range(1, last + 1)
     ),
-    r"replaced entry (\d+).* and all later entries": lambda e, first: all(
+    r"replaced entry (\d+).* and everything after it": lambda e, first: all(
         e.has(e.sender.log, index) for index in range(first, e.me.log.last_index + 1)
     ),
-    r"because S\d's entry (\d+).* was different|my #(\d+) differs": lambda e, index: (
+    r"had a different entry (\d+)|my #(\d+) differs": lambda e, index: (
         e.sender.log.term_at(index) != e.me.log.term_at(index)
     ),
     r"its first conflict with S\d was at entry (\d+)": lambda e, index: (
         e.record.before.server.log.last_common_index(e.sender.log) == index - 1
     ),
-    r"because S\d lacked entry": lambda e: not e.record.has(DELETE_BEFORE_CONFLICT),
-    r"because the logs of .* did not match": lambda e: e.follows("entries_match", "prev_log_term"),
-    r"(?:As the leader of|The entry is from the current) term (\d+)": lambda e, term: (
+    r"S\d was missing entry \d+[^.]*, so": lambda e: not e.record.has(DELETE_BEFORE_CONFLICT),
+    r"log didn't match, so": lambda e: e.follows("entries_match", "prev_log_term"),
+    r"(?:It's the leader of term|The entry is from the current term,) (\d+)": lambda e, term: (
         term == e.me.current_term
     ),
-    r"after a message from S(\d)": lambda e, server: server == e.flight.source,
+    r"when it got a message from S(\d)": lambda e, server: server == e.flight.source,
     r"sent a request to each follower": lambda e: e.follows("heartbeat_to"),
     # Disks, clients and extensions
-    r"After a crash, it will still have": lambda e: e.follows("recovered", "first_write"),
+    r"crashes now, it will still have": lambda e: e.follows("recovered", "first_write"),
     r"restarted with (?:only what|the term)": lambda e: (
         e.me.persistent == e.record.before.disk.durable
     ),
-    r"execute its command only once": lambda e: e.follows("execute"),
-    r"lease as the leader was still valid": lambda e: e.follows("lease_is_valid"),
-    r"has applied all committed": lambda e: e.follows("read_index", "read_is_ready"),
-    r"is confirmed as the leader": lambda e: e.follows("confirmed_round"),
-    r"as soon as it has applied": lambda e: e.follows("read_is_ready"),
-    r"This was fast enough": lambda e: e.follows("has_caught_up"),
-    r"now has all log entries": lambda e: e.follows("may_take_over"),
+    r"only execute the command once": lambda e: e.follows("execute"),
+    r"leader lease was still valid": lambda e: e.follows("lease_is_valid"),
+    r"and applied all committed": lambda e: e.follows("read_index", "read_is_ready"),
+    r"until it has confirmed its leadership": lambda e: e.follows("confirmed_round"),
+    r"once it has applied": lambda e: e.follows("read_is_ready"),
+    r"That's fast enough": lambda e: e.follows("has_caught_up"),
+    r"now has all of S\d's entries": lambda e: e.follows("may_take_over"),
 }
 """For the words of a claim, whether it is true. The function also receives the groups of the pattern."""
 

@@ -1,9 +1,9 @@
-"""Tries to refute each “cannot win”: python -m tests.core.explain.defeat_campaign [HISTORIES [FIRST_SEED]].
+"""Tries to refute each “can't win”: python -m tests.core.explain.defeat_campaign [HISTORIES [FIRST_SEED]].
 
 This module reads the sentences as a student does. Then it plays random moves that favor the alleged loser.
 
 - “cannot win term 3” must hold after all moves, also copies, crashes and changes of the members.
-- “cannot win” says this about a candidate's term. Until the next winner, it also holds for later terms, after
+- “can't win” says this about a candidate's term. Until the next winner, it also holds for later terms, after
   all messages in flight, restarts and repairs of links. Only a new copy of a leader ends it.
 - “cannot win now” and the answers to “Who can win?” assume that servers stay down and links stay cut.
 """
@@ -53,7 +53,9 @@ NOW = (acts.Elect, acts.ReachVoters, acts.Release, acts.FinishWrite)
 AFTER_RESTARTS = (*NOW, acts.Restart, acts.Resume)
 AFTER_REPAIRS = (*AFTER_RESTARTS, acts.Heal)
 
-DEFEAT = re.compile(r"S(\d+) cannot win(?: term (\d+))?( now)?(?: without (.*?), because)?")
+DEFEAT = re.compile(
+    r"S(\d+) can't win(?: term (\d+))?((?: right)? now)?(?: without (.*?) because)?"
+)
 
 
 @attrs.frozen

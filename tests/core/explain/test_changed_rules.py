@@ -1,5 +1,7 @@
 """What the simulator does and says if a bug changes the rule for votes, commits, disk writes or snapshots."""
 
+import re
+
 import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
@@ -35,11 +37,11 @@ def headlines(session):
 
 
 @pytest.mark.parametrize("pre_vote", ["on", "off"])
-def test_an_equal_log_is_not_called_less_up_to_date(pre_vote):
+def test_an_equal_log_is_not_called_behind(pre_vote):
     script = f"raft 1\ncluster 3 pre_vote={pre_vote}\nvariant vote_needs_better_log\nrun 500ms"
     told = headlines(played(script))
     assert "at least as up-to-date" in told
-    assert "less up-to-date" not in told
+    assert "log was behind" not in told
     assert not any("behind" in line for line in chronicle(script))
 
 
@@ -79,4 +81,4 @@ def test_a_snapshot_that_deletes_matching_entries_is_not_said_to_replace_them():
     event = event_of(causality, session.moment, PickedEntry(2, 2, 1))
     page = ask_why(causality, session.moment, PickedEvent(event))
     assert page.sentences
-    assert "different log" not in " ".join(answer_lines(page))
+    assert not re.search("conflicted|didn't match", " ".join(answer_lines(page)))

@@ -115,17 +115,17 @@ def test_a_right_and_a_wrong_commit_have_the_same_words_while_the_bug_is_secret(
 
 
 @named_and_secret
-def test_an_equal_log_is_not_called_less_up_to_date(is_secret):
+def test_an_equal_log_is_not_called_behind(is_secret):
     words = told(on_whiteboard("last_index_off_by_one", EQUAL_LOGS, is_secret))
     assert "S3 refused to vote for S2" in words
-    assert "less up-to-date" not in words
+    assert "log was behind" not in words
 
 
 @pytest.mark.parametrize(
     ("condition", "compared", "ignored"),
     [
-        ("lastLogIndex >= myLastIndex", "log is shorter (", "last term"),
-        ("lastLogTerm >= myLastTerm", "last term", "log is shorter ("),
+        ("lastLogIndex >= myLastIndex", "log is shorter", "last term"),
+        ("lastLogTerm >= myLastTerm", "last term", "log is shorter"),
     ],
 )
 def test_a_refusal_cites_only_what_a_written_rule_compares(condition, compared, ignored):
@@ -135,7 +135,7 @@ def test_a_refusal_cites_only_what_a_written_rule_compares(condition, compared, 
 
 
 def test_a_bug_in_another_rule_leaves_the_reason():
-    assert "less up-to-date" in told(on_whiteboard("commit_any_term", OLD_ENTRY), "why")
+    assert "log was behind" in told(on_whiteboard("commit_any_term", OLD_ENTRY), "why")
 
 
 @named_and_secret

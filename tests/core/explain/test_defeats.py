@@ -71,6 +71,25 @@ def test_no_sentence_rules_out_a_later_win(cluster, moves, later, winner):
     ]
 
 
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("S1 can't win now", (campaign.NOW, 0, set())),
+        ("S1 can't win right now.", (campaign.NOW, 0, set())),
+        ("S1 can't win term 2 without S3 because S2 voted no.", ((acts.Action,), 2, {3})),
+    ],
+)
+def test_the_campaign_reads_what_a_sentence_predicts(words, expected):
+    (found,) = campaign.predictions_in("caption", words, board("", "3").moment)
+    assert (found.moves, found.term, found.absent) == expected
+
+
+def test_the_campaign_finds_a_prediction_in_the_caption_and_on_the_card():
+    moves = f"{HELD_VOTE}; drop RequestVoteResponse S2 -> S1; reach S1 -> S3"
+    predictions = campaign.shown_predictions(board(moves, "3").moment)
+    assert {prediction.source for prediction in predictions} == {"caption", "card"}
+
+
 def test_random_continuations_refute_a_false_prediction():
     false = campaign.Prediction("caption", "S1 can't win right now", 1, campaign.NOW)
     assert campaign.refutation(random.Random(0), board(HELD_VOTE, "3").moment, false, attempts=5)
@@ -103,7 +122,7 @@ def test_a_request_of_an_earlier_election_is_only_rejected():
     moves = "elect S1 with S2 but hold request; elect S1 with S2; release RequestVote S1 -> S2"
     told = sentence(board(moves))
     assert told.startswith("S2 refused to vote for S1")
-    assert "was stale (term 1" in told
+    assert "the request was stale (term 1)" in told
 
 
 def test_the_sentences_of_a_hunt_do_not_depend_on_its_bug():

@@ -31,7 +31,7 @@ def test_headlines_of_an_election_and_a_commit() -> None:
         "S1 didn't get a heartbeat in time, so it started an election for term 1.",
         "S5 voted for S1 in term 1.",
         "S1 won the election for term 1 with votes from S1, S3 and S5.",
-        "S1 committed entry 1 (no-op) because a majority (S1, S4 and S5) had stored entry 1.",
+        "S1 committed entry 1 (no-op) because a majority (S1, S4 and S5) stored entry 1.",
     ]
 
 

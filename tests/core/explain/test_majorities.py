@@ -79,14 +79,14 @@ def test_only_the_server_in_both_groups_is_marked():
 
 def test_lengths_are_named_if_the_last_terms_are_equal():
     caption = told(board(f"{LONGER}; elect S5 with S3 S4"))
-    assert "both last terms are 1, but it has 2 entries, and S5 only 1" in str(caption.phrase)
+    assert "longer than S5's (2 vs. 1) and ends in the same term (1)" in str(caption.phrase)
 
 
 def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
     untaught = Secrecy(untaught=frozenset({"log_checks"}))
     caption = told(board(f"{LONGER}; elect S5 with S3 S4"), untaught)
     assert caption.subject.argument
-    assert "last term" not in str(caption.phrase)
+    assert "term" not in str(caption.phrase)
 
 
 def test_votes_that_are_already_given_make_the_argument():
@@ -228,7 +228,7 @@ def test_joint_consensus_has_no_argument():
 def test_a_safe_entry_says_why_no_other_log_can_end_in_a_higher_term():
     argument = safety_argument(board(NEWER).moment, PickedEntry(3, 2, 2))
     assert groups(argument) == {"have x=B": {1, 2, 3}, "any majority": {3, 4, 5}}
-    assert "its log ends in a later term than S4's (2 vs. 1" in str(argument.phrase)
+    assert "its log ends in a later term than S4's (2 vs. 1)" in str(argument.phrase)
     assert "No log without x=B ends in a term above 2" in str(argument.phrase)
 
 

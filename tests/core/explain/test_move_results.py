@@ -57,11 +57,11 @@ from tests.core.sim.whiteboards import (
         ),
         (
             f"{WRITTEN}; elect S3 with S4 S5; copy S1 -> S3",
-            "S1 stepped down as leader. It saw a higher term (2",
+            "S1 stepped down as leader. It saw a higher term (2) from S3",
         ),
         (
             COMMITTED,
-            "S1 committed x=A. It knew a majority (S1, S2 and S3) had a copy. That entry is from the current term (1",
+            "S1 committed x=A. It knew a majority (S1, S2 and S3) had a copy. That entry is from the current term (1)",
         ),
         (f"{COMMITTED}; copy S1 -> S2", "S2 learned that x=A had been committed."),
         (f"{WRITTEN}; copy S1 -> S2 but lose response", "S2's message was lost"),
@@ -172,8 +172,8 @@ def test_the_caption_of_a_slide_says_whose_next_term_is_taken():
 
 def test_a_joint_commit_names_both_majorities() -> None:
     session = board(f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2; copy S1 -> S4")
-    both = "(S1, S2 and S4) and a majority of the new ones (S1 and S2) had a copy"
-    assert f"counted a majority {both}." in sentence(session)
+    both = "of the old members (S1, S2 and S4) and a majority of the new ones (S1 and S2)"
+    assert f"knew a majority {both} had a copy." in sentence(session)
 
 
 def test_a_story_tells_the_joint_entry_from_the_list_after_it() -> None:

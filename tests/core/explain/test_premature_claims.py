@@ -70,7 +70,7 @@ def test_only_the_slow_learner_is_blamed_for_a_canceled_change():
         "cluster 5 members=3; timeout S1; run 200ms; crash S5; members S1 S2 S3 S4 S5; run 1600ms"
     )
     words = told(session, last_event(session, extensions.LEARNER_TOO_SLOW))
-    assert words.count("because S5 received the log too slowly") == words.count("too slowly") > 0
+    assert words.count("because S5 took too long") == words.count("too long") > 0
 
 
 def test_no_split_vote_is_predicted_under_a_changed_rule():

@@ -14,20 +14,20 @@ RIVAL = f"{WRITTEN}; elect S3 with S4 S5; request x=B to S3"
 @pytest.mark.parametrize(
     ("moves", "pattern"),
     [
-        (UNAWARE, "S2 cannot tell yet that entry 1 is committed.*an entry of its own term"),
+        (UNAWARE, "S2 can't tell yet that entry 1 is committed.*an entry from its own term"),
         (
             (
                 f"{COMMITTED}; request x=B to S1; copy S1 -> S2 S3; compact S2; crash S1; "
                 "elect S2 with S3 S4; copy S2 -> S3 S4"
             ),
-            "S4 installed.*S2 cannot tell yet that entry 2",
+            "S4 installed.*S2 can't tell yet that entry 2",
         ),
         (f"{RIVAL}; copy S3 -> S1", "^S1 stepped down.*S1 deleted x=A"),
         ("elect S1 with S2 S3; elect S2 with S1 S3", "^S1 stepped down.*S2 won"),
         (f"{RIVAL}; copy S3 -> S1 S2", "S1 deleted x=A.*S3 committed x=B"),
         (
             f"{COMMITTED}; members S1 S2 S3; copy S1 -> S2 S3",
-            "S1 committed.*S1 appended entry 3, which removes the voters S4 and S5",
+            "S1 committed.*S1 appended entry 3, which removes voters S4 and S5",
         ),
         ("partition S1 S2 | S3 S4 S5; crash S3; heal", "all running servers"),
     ],

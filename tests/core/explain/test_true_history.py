@@ -119,7 +119,7 @@ def test_the_line_of_a_commit_tells_a_skipped_repeat(repeated_booking):
 
 
 def test_a_booking_is_not_quoted_as_a_command(repeated_booking):
-    assert "retried by sending the request" in captions(repeated_booking, RETRY)[0]
+    assert "retried by sending the request to S" in captions(repeated_booking, RETRY)[0]
 
 
 def test_a_return_to_earlier_members_has_its_own_line():
@@ -298,4 +298,4 @@ def test_a_late_duplicate_is_no_background_command():
 
 def test_a_passenger_is_not_called_it():
     session = played(ELECTED + "request book Roy to S2\nrun 100ms")
-    assert "and then sent the request there" in captions(session, FOLLOW_HINT)[0]
+    assert "S1 was the leader and then sent the request there" in captions(session, FOLLOW_HINT)[0]

@@ -47,7 +47,7 @@ def test_the_chronicle_counts_each_vote_that_was_refused_for_the_log(seed):
     )
     told = Counter()
     for line in lines(session):
-        if found := re.search(r"vote for (S\d), because the log of \1 was less", line.text):
+        if found := re.search(r"vote for (S\d) because \1's log was behind", line.text):
             told[found[1]] += int(line.note.split()[0]) if line.note else 1
     assert told == refused
 
@@ -56,7 +56,7 @@ def test_the_chronicle_keeps_the_retry_of_a_lost_command():
     lost = "partition S1\nrequest b=1 to S1\ntimeout S2\nrun 100ms\nheal\nrun 2s\n"
     told = chronicle(f"{ELECTED}{lost}request c=2 to S2\nrun 200ms")
     verbs = [text.split()[1] for text in told if "b=1" in text]
-    assert verbs[:5] == ["sent", "appended", "deleted", "sent", "appended"]
+    assert verbs[:5] == ["sent", "appended", "deleted", "retried", "appended"]
     assert verbs[5:] == ["appended", "appended", "appended", "appended", "committed", "got"]
 
 
@@ -75,7 +75,10 @@ def test_a_side_omits_crashed_servers_while_conclusions_are_hidden():
 @pytest.mark.parametrize(
     ("moves", "reason"),
     [
-        (f"{WRITTEN}; copy S1 -> S2", "S1 has counted 2 copies of entry 1, and needs 3 in total."),
+        (
+            f"{WRITTEN}; copy S1 -> S2",
+            "S1 has counted 2 copies of entry 1, and it needs 3 in total.",
+        ),
         (f"{WRITTEN}; crash S1", "no running leader has it"),
         (
             f"{FIGURE_8_C}; restart S5; copy S1 -> S4 S5",
@@ -104,7 +107,9 @@ def test_a_refused_vote_names_each_last_term_before_the_index():
         "their_term": 1,
     }
     words = reason_sentence(Explanation(REFUSE_VOTE_LOG_BEHIND, values))
-    assert "ended with entry 3 from term 1, and S1's ended with entry 1" in words
+    assert (
+        "S2's log ended with entry 3 from term 1, and S1's ended with entry 1 from term 2" in words
+    )
 
 
 @pytest.mark.parametrize("rule", ["entries-match", "back-off"])

@@ -4,7 +4,9 @@ import pytest
 
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.events.wave_text import wave_clauses
 from raftviz.core.explain.history.chronicle import Chronicle
+from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.session.significance import age_us
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why
@@ -62,10 +64,10 @@ def test_the_check_belongs_to_the_change_in_the_headline():
     assert "follower" in decision_at(caption.explained, caption.headline.reason).outcome
 
 
-def test_an_earlier_change_is_told_as_earlier():
+def test_a_refusal_leaves_out_the_new_term():
     session = after("crash S5; request x=1 to S1", "crash S1; restart S5; timeout S5")
     told = step_with(why.REFUSE_VOTE_LOG_BEHIND, session).headline.sentence
-    assert "Before that, S2, S3 and S4 moved to term 2" in told
+    assert told == "S2, S3 and S4 refused to vote for S5 because S5's log was behind."
 
 
 def test_a_removed_leader_commits_before_it_steps_down():
@@ -112,13 +114,14 @@ def test_a_committed_entry_differs_from_a_new_one_with_the_same_command():
         "cluster 3 seed=1; timeout S1; run 70ms; request y=2 to S1 wait; "
         "until in_flight(ClientResponse) == 1; drop ClientResponse S1 -> *; wake C1 to S1 wait"
     )
-    assert "y=2 (#2) is committed" in step_with(why.FOLLOWER_COMMITS, session).headline.sentence
+    wave = step_with(why.FOLLOWER_COMMITS, session).wave
+    assert "y=2 (#2) had been committed" in str(Voice(wave.end.naming).tell(*wave_clauses(wave)))
 
 
 def test_the_line_of_a_commit_omits_the_earlier_doubt():
     session = run("cluster 4 seed=23 disk=20..40ms; timeout S1; run 110ms; transfer S4; run 245ms")
     (line,) = (line for line in history(session) if "S4 committed" in line)
-    assert "cannot tell" not in line
+    assert "can't tell" not in line
 
 
 def test_history_keeps_a_rejection():

@@ -49,7 +49,12 @@ def after(*rounds, each_ms=600):
 )
 def test_the_note_gives_the_reason(rounds, reason):
     moment = after(*rounds).moment
-    words = {"clients": moment.naming.name(-1), "wait": "waits", "request": "request", "was": "was"}
+    words = {
+        "clients": moment.naming.name(-1),
+        "wait": "is waiting",
+        "request": "request",
+        "was": "was",
+    }
     assert waiting.waiting_note(moment) == reason.format(server="S1", **words)
 
 
@@ -72,7 +77,7 @@ def test_a_lost_response_is_told_while_the_servers_are_still_busy(unrest):
     while all(flight.target > 0 for flight in session.moment.state.flights.values()):
         session.step()
     play(session, f"drop ClientResponse S1 -> *; {unrest}").advance_to(session.time_us + ms(20))
-    words = {"clients": session.moment.naming.name(-1), "wait": "waits", "server": "S1"}
+    words = {"clients": session.moment.naming.name(-1), "wait": "is waiting", "server": "S1"}
     assert waiting.waiting_note(session.moment) == waiting.RESPONSE_LOST.format(**words)
 
 

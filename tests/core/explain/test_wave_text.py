@@ -21,9 +21,7 @@ def test_voters_share_a_sentence_and_the_outline():
     session = led("crash S1; timeout S2", "disk=0ms")
     session.step_whole()
     caption = shown_caption(session, session.told_moment)
-    assert [item.servers - {2} for item in caption.phrase.items] == [
-        {3, 4, 5}
-    ] * 2  # They vote, and save.
+    assert [item.servers - {2} for item in caption.phrase.items] == [{3, 4, 5}]
     assert caption.subject.actors == (3, 4, 5)
 
 
@@ -51,9 +49,8 @@ def test_a_shared_reason_is_said_once():
 @pytest.mark.parametrize(
     ("actions", "options", "words"),
     [
-        ("crash S1; timeout S2", "disk=0ms", "saved their votes"),
-        ("crash S1; timeout S2", "disk=30ms", "are still saving their votes"),
-        ("members S1 S2 S3", "disk=0ms ", "and a majority"),
+        ("crash S1; timeout S2", "disk=30ms", "saved their votes and responded"),
+        ("members S1 S2 S3", "disk=0ms ", "and a majority of the new ones"),
         ("timeout S2", "disk=0ms", "S1 stepped down"),
     ],
 )
@@ -65,7 +62,9 @@ def test_earlier_entries_are_committed_with_the_counted_one():
     session = led("request x=1 to S1 wait", "disk=0ms")
     [*presses(session, 2)]
     told = sentences(play(session, "crash S1; timeout S2"))
-    assert any(re.search("committed x=1 and the no-op, .* for the no-op", words) for words in told)
+    assert any(
+        re.search("committed x=1 and the no-op .* had a copy of the no-op", words) for words in told
+    )
 
 
 def test_a_repeated_request_is_called_that():
@@ -106,15 +105,46 @@ def test_a_step_down_comes_before_the_deletion_of_the_same_server():
     assert told.startswith("S1 stepped down")
 
 
-def test_a_refusal_comes_before_the_new_term():
+def test_a_refusal_is_told_without_the_new_term():
     session = led("crash S5; request x=1 to S1", "disk=0ms")
     sentences(session)
-    told = sentence_with("moved to term", play(session, "crash S1; restart S5; timeout S5"))
+    told = sentence_with("refused", play(session, "crash S1; restart S5; timeout S5"))
     assert told.startswith("S2, S3 and S4 refused")
+    assert "term" not in told
 
 
-def test_a_resent_request_comes_before_the_heartbeats():
+def test_a_resent_request_is_told_without_the_heartbeats():
     session = led("partition S5; request x=1 to S1", "disk=0ms")
     [*presses(session, 3)]
     told = sentence_with("again", play(session, "heal"))
-    assert told.index("again") < told.index("heartbeats")
+    assert "heartbeats" not in told
+
+
+@pytest.mark.parametrize("disk", ["disk=0ms", "disk=30ms"])
+def test_a_vote_is_told_without_the_new_term_and_the_write(disk):
+    told = sentence_with("voted for S2", led("crash S1; timeout S2", disk))
+    assert told == "S3, S4 and S5 voted for S2 in term 2."
+
+
+def test_a_win_keeps_its_remark_but_leaves_out_the_no_op():
+    told = sentence_with(" won ", led("crash S1; timeout S2", "disk=0ms"))
+    assert "which gave it a majority" in told
+    assert "no-op" not in told
+
+
+def test_a_vote_is_told_even_after_a_step_down():
+    told = sentence_with("S1 stepped down", led("timeout S2", "disk=0ms"))
+    assert re.search(r"\. S1, [^.]* voted for S2", told)
+
+
+@pytest.mark.parametrize(
+    ("bug", "words"),
+    [
+        ("vote_never_saved", "didn't save their votes"),
+        ("log_never_saved", "didn't save the no-op"),
+        ("vote_never_reset", "kept their old votes"),
+    ],
+)
+def test_the_work_of_a_bug_is_no_side_effect(bug, words):
+    session = led(f"variant-on {bug}; crash S1; timeout S2", "disk=0ms")
+    assert any(words in str(caption_phrase(session)) for _ in presses(session, 6))

@@ -106,10 +106,14 @@ def test_pre_votes_are_not_called_votes(reason):
     assert " vote" not in count + decision.line
 
 
-@pytest.mark.parametrize("text_at", [decision_line, lambda at: event_headline(at).sentence])
-def test_a_candidate_needs_the_votes_of_its_changed_rule(text_at):
+@pytest.mark.parametrize(
+    ("text_at", "words"),
+    [(decision_line, "needs 3"), (lambda at: event_headline(at).sentence, "it takes 3")],
+    ids=["check", "headline"],
+)
+def test_a_candidate_needs_the_votes_of_its_changed_rule(text_at, words):
     moment = first(led(6, variant="half_of_votes_wins").history, why.COUNT_VOTE)
-    assert "but it takes 3" in str(text_at(moment))
+    assert words in str(text_at(moment))
 
 
 def test_why_counts_the_votes_that_a_changed_rule_needs():

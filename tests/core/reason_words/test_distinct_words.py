@@ -9,10 +9,7 @@ from raftviz.raft.reasons import SentenceForm
 _SECRET = "While a bug is hidden, different words would reveal it."
 
 SAME_MEANING = {
-    (
-        "candidate_term_stale",
-        "leader_term_stale",
-    ): "Each request with an old term fails for this cause.",
+    ("second_leader", "vote_request_ignored"): "In both, the server is the leader itself.",
     ("log_behind", "pre_vote_refused_log"): "A pre-vote compares the logs as a vote does.",
     (
         "pre_vote_refused_leader",

@@ -43,10 +43,10 @@ def test_a_server_that_has_forgotten_its_leader_in_a_higher_term_has_not_restart
 def test_a_leader_that_keeps_its_role_has_not_won_an_election():
     session = play(*RUNS["leader in a higher term"])
     texts = [*texts_of(session)]
-    assert not places_of("S1 won the election of term 3", texts)
-    assert "Why?" in places_of("S1 stayed the leader in term 3", texts)
+    assert not places_of("S1 won the election for term 3", texts)
+    assert "Why?" in places_of("S1 stayed leader in term 3", texts)
     (violation,) = (it for it in session.violations if "term 3" in str(it.explanation))
-    assert str(violation.explanation).startswith("S1 stayed")
+    assert str(violation.explanation).startswith("S1 stayed leader")
 
 
 def test_an_appointed_leader_has_not_won_an_election():
@@ -66,7 +66,7 @@ def test_why_names_the_majority_that_has_confirmed_a_leader_for_a_read():
     texts = [*texts_of(play(*RUNS["read index"]))]
     answers = [str(text) for place, text in texts if place == "Why?" and "answered" in str(text)]
     assert any("a majority (S1 and S2) had confirmed" in answer for answer in answers)
-    assert not any("nothing new" in answer for answer in answers)
+    assert not any("anything new" in answer for answer in answers)
 
 
 def test_a_leader_sends_a_read_index_and_the_follower_answers_the_read():

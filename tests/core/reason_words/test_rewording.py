@@ -104,9 +104,7 @@ def test_rewording_a_row_keeps_the_checksum_of_a_run(reason, words, runs, monkey
 
 def test_a_sentence_contains_the_cause_of_its_row(monkeypatch):
     reword(monkeypatch, why.REJECT_MISMATCH)
-    assert "{me} had a different {index:entry" in (
-        ROWS[why.REJECT_MISMATCH].template("usual").replace("<because>", "because")
-    )
+    assert "{me} had a rival entry" in ROWS[why.REJECT_MISMATCH].template("usual")
 
 
 @pytest.mark.slow

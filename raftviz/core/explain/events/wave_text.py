@@ -45,7 +45,7 @@ _WITH_REMARK = Kind.WIN, Kind.DELETION, Kind.REDIRECT
 
 _ALWAYS_TOLD = {
     Kind.WIN, Kind.STEP_DOWN, Kind.DELETION, Kind.COMMIT, Kind.VOTE, Kind.REFUSAL, Kind.COMMIT_INDEX,
-    Kind.LOST_MESSAGE, Kind.LOST_VOTE,
+    Kind.LOST_MESSAGE, Kind.LOST_VOTE, Kind.KEPT_VOTE,
 }  # fmt: skip
 """These changes are never side effects: they are results, votes, losses, or the work of a bug."""
 
