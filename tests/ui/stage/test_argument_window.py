@@ -18,7 +18,7 @@ def controller(qtbot):
 
 
 def test_the_caption_says_why_the_selected_entry_is_safe(controller):
-    assert str(controller.caption.phrase).startswith("x=A is safe: every majority includes")
+    assert str(controller.caption.phrase).startswith("Every majority includes")
 
 
 def test_the_argument_ends_with_the_selection(controller):

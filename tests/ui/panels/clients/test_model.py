@@ -148,7 +148,7 @@ class TestVerdicts:
         world = World.at(new_history(Settings(servers=3, start=start, requests_us=ms(50))))
         world.run_until(ms(1_500))
 
-        assert "cannot be checked" in verdict_words(read(world), len(world.branch))
+        assert "can't be checked" in verdict_words(read(world), len(world.branch))
 
     def test_too_many_concurrent_operations_and_a_stale_read_have_no_verdict(self) -> None:
         world = led_by(1, options=Options(reads="local"))

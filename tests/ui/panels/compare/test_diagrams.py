@@ -38,14 +38,15 @@ def outcomes(person: Person) -> CompareView:
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     view = outcomes(person)
     assert [scope.heading.title for scope in view.scopes()] == TITLES
-    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads; in “As it was”, S")
+    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads. In “As it was”, S5")
 
 
 def test_the_page_says_that_the_runs_have_two_causes(person: Person) -> None:
     warning = outcomes(person).warning
     assert warning.isVisible()
     assert (
-        warning.text() == "Only “As it was” has 1 later action, which can also change the outcome."
+        warning.text()
+        == "“As it was” has 1 later action that the other run doesn't, which could also affect the outcome."
     )
 
 
@@ -99,7 +100,7 @@ def test_an_action_at_another_time_is_named_with_its_time(person: Person) -> Non
 def test_the_outcome_names_a_waiting_client(person: Person) -> None:
     for action in (acts.Crash(3), acts.Crash(4), acts.Request("x=1")):
         person.window.controller.dispatch(action)
-    assert "C1 waits" in outcomes(person).sentence.text()
+    assert "C1 is still waiting." in outcomes(person).sentence.text()
 
 
 def test_the_diagrams_begin_before_the_fork(person: Person) -> None:
@@ -123,7 +124,7 @@ def test_the_stages_name_a_violation_once(person: Person) -> None:
     view = person.window.compare.prepared_view()
     view.show_stages()
     assert view.violation.text().startswith("Linearizability means")
-    assert "C1 received “1” from S1" in view.violation.toolTip()
+    assert "C1 got “1” from S1" in view.violation.toolTip()
 
 
 @pytest.mark.slow

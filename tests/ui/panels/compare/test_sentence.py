@@ -203,7 +203,7 @@ def test_a_passenger_of_the_original_alone_is_told_apart():
     session.dispatch(acts.Cut(1, 2))
     session.advance_to(ms(900))
     sentence = sentence_of(LinkedCursors(session, old))
-    assert sentence.endswith(". Ann asks only in “B”.")
+    assert sentence.endswith(". Ann only sends a request in “B”.")
     assert sentence.count("Ann") == 1
 
 
@@ -242,6 +242,6 @@ def test_the_vote_of_the_run_with_the_action_is_the_replacement(order, drops_fir
         RunOutcome(it, BranchResults(it.history, it.branch), name, beside.comparison.shared)
         for it, name in zip(cursors, runs.names, strict=True)
     ]
-    assert "S4's vote replaces that of S1" in outcome_sentence(
+    assert "S4's vote instead of S1's" in outcome_sentence(
         outcomes, ms(14), runs.original, runs.changed
     )

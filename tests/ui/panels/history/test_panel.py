@@ -134,7 +134,7 @@ def test_a_long_run_lists_its_earlier_lines_on_request(shared_window):
 def test_a_long_run_lists_the_displayed_time(shared_window):
     person = shared_window.open(played(ELECTED + "pause S5\nresume S5\n" * 100))
     person.window.controller.seek(100_000)
-    assert "is committed" in present(person).text
+    assert "had been committed" in present(person).text
 
 
 @pytest.mark.slow

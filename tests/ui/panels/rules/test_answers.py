@@ -73,7 +73,7 @@ def test_a_size_has_a_mark_its_crashes_and_a_name(view):
     assert view.sizes.buttons[1].cells == ["1", "✓", "0", "–"]
     assert view.sizes.buttons[5].cells == ["5", "✗", "2", "3"]
     assert view.sizes.buttons[4].accessibleName() == (
-        "4 servers: safe with fixed members. An election survives 1 crash. A commit survives 2 crashes."
+        "4 servers: safe with fixed membership. An election can tolerate 1 crash. A commit can tolerate 2 crashes."
     )
 
 

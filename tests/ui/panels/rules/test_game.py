@@ -53,7 +53,7 @@ def test_a_level_does_not_replace_an_unsaved_run_without_a_copy(person):
 def test_a_hint_names_the_next_move(person, game):
     follow_hints(person, game, 1)
     game.bar.hint.click()
-    assert game.bar.text.text() == "Hint: Ann books at S1."
+    assert game.bar.text.text() == "Hint: Ann books with S1."
 
 
 def test_harm_solves_the_level_and_gets_a_tick(person, game):
@@ -106,7 +106,7 @@ def test_without_a_way_the_bar_offers_to_go_back(person, game, monkeypatch):
     monkeypatch.setattr(level, "harm_from", no_way)
     person.window.controller.dispatch(acts.Crash(1))
     game.bar.hint.click()
-    assert "no way" in game.bar.text.text()
+    assert "didn't find a solution" in game.bar.text.text()
     assert game.bar.undo.isVisible()
 
 

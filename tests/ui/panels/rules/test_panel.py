@@ -169,7 +169,7 @@ class TestChoosing:
         view = page(person)
         (other,) = {UNSAFE, variant_named("up_to_date: true").name}.difference(view.changes)
         qtbot.waitUntil(lambda: view.verdict is not None)
-        assert f"leaves out “{variant_named(other).title}”" in verdict_text(view)
+        assert f"ignores “{variant_named(other).title}”" in verdict_text(view)
 
     def test_a_solved_rule_has_a_tick(self, person: Person) -> None:
         person.window.context.preferences.solved_rules = (UNSAFE,)

@@ -131,7 +131,7 @@ def verdicts(person):
 
 
 def test_the_verdicts_stand_above_their_reasons(person):
-    assert verdicts(person) == ["Yes", "S1 and S3", "Entry 2 of term 2\nEntry 2 of term 3"]
+    assert verdicts(person) == ["Yes", "S1 and S3", "Entry 2 from term 2\nEntry 2 from term 3"]
     assert panel(person).verdicts.y() < panel(person).reasons.y()
 
 
@@ -192,7 +192,7 @@ def test_an_example_can_become_a_branch_of_the_run(person):
     panel(person).follow_link("lose:1")
     panel(person).player.show(at_end=True)
     panel(person).keep.click()
-    assert (home.branch.name, logs(home)) == ("lose entry 2 of term 2", "13 1 13")
+    assert (home.branch.name, logs(home)) == ("lose entry 2 from term 2", "13 1 13")
 
 
 @pytest.mark.long
@@ -287,7 +287,7 @@ def test_the_cluster_returns_with_the_clock(person):
 def test_an_entry_of_impossible_logs_says_so(person):
     paste(person, "1 | 2")
     person.window.controller.select(PickedEntry(2, 1, 2))
-    assert panel(person).reasons.text().startswith("These logs cannot occur.")
+    assert panel(person).reasons.text().startswith("These logs aren't possible, but")
 
 
 def test_a_verdict_with_several_lines_is_not_cut_off(person, qtbot):

@@ -30,7 +30,7 @@ def test_a_vote_can_come_while_its_request_is_in_flight():
 
 
 def test_the_vote_of_a_crashed_server_cannot_arrive():
-    assert candidate_rows()["S3's vote for S1"].startswith("cannot arrive")
+    assert candidate_rows()["S3's vote for S1"].startswith("can't arrive")
 
 
 def test_a_server_says_what_it_waits_for():

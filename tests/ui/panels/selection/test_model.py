@@ -54,7 +54,7 @@ def test_the_cluster_page_says_when_no_majority_is_running() -> None:
         )
 
     assert leader(1) == "none"
-    assert "no majority" in leader(2)
+    assert "too few servers are running for a majority" in leader(2)
 
 
 def test_only_a_running_leader_has_a_table_of_followers() -> None:

@@ -90,7 +90,7 @@ def test_a_lease_needs_the_clock(person: Person) -> None:
     click_machine(person, 1)
     lease = person.inspector.read_methods.buttons["lease"]
     assert not lease.isEnabled()
-    assert "no clock runs" in lease.toolTip()
+    assert "no clock" in lease.toolTip()
 
 
 def test_the_choice_can_be_undone_even_after_a_second_click(person: Person) -> None:

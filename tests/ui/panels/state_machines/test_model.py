@@ -130,7 +130,7 @@ def test_a_crashed_server_has_lost_its_memory_but_not_its_snapshot() -> None:
     assert kept.values == {"x": "1"}
     assert lost.values == {}
     assert kept.snapshot_index
-    assert "lost its memory" in cell_words(kept, "x", 1)
+    assert "lost everything in memory" in cell_words(kept, "x", 1)
     assert standing_words(lost) == "crashed"
     assert lost.status is Status.CRASHED
 

@@ -254,7 +254,7 @@ class TestWaysToOpen:
             person.press("Alt+Shift+Right")
         announced = person.window.caption_widget.accessibleDescription()
         assert announced.endswith(silence(person.session.moment))
-        assert f"No heartbeats from S{leader}" in announced
+        assert f"S{leader}'s heartbeats have stopped" in announced
 
     def test_enter_on_the_band_opens_the_explanation(self, person: Person) -> None:
         person.press("Alt+Shift+Right")

@@ -75,7 +75,7 @@ def test_a_selected_passenger_is_the_subject(shared_window):
 def test_a_caption_about_a_waiting_passenger_leads_to_her(shared_window):
     person = shared_window.open(played(WAITING))
     person.window.controller.step_whole()
-    assert "waits" in person.window.caption_widget.sentence
+    assert "is waiting on" in person.window.caption_widget.sentence
     person.press("Q")
     assert why_page(person).subject == PickedClient(-1)
 

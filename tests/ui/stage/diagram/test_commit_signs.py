@@ -31,8 +31,8 @@ def test_an_earlier_entry_that_reads_like_the_counted_one_is_named_by_its_index(
     moves = "elect S1 with S2; request x=A to S1; crash S1; restart S1; elect S1 with S3"
     session = board(f"{moves}; request x=A to S1; copy S1 -> S3", "3")
     *_, commit = (it for it in DiagramDraft(scope_of(session)).marks if it.kind is Kind.COMMIT)
-    assert commit.words == "commits x=A: S1, S3 (#1 with it)"
-    assert commit.notes[0].short == "commits #1 with x=A"
+    assert commit.words == "commits x=A: S1, S3 (along with #1)"
+    assert commit.notes[0].short == "commits #1 via x=A"
 
 
 def test_a_tick_beside_the_tile_of_a_later_entry_names_the_committed_entry():

@@ -64,13 +64,13 @@ def test_a_gap_says_that_a_leader_sends_in_vain():
 
 def test_a_gap_names_only_the_server_at_which_all_lossy_links_meet():
     draft = draft_after("cut S2 -> S1\ncut S3 -> S1\nrun 900ms")
-    assert "heartbeats for T, losses to S1" in words_of(draft)
+    assert "heartbeats for T, with messages lost to S1" in words_of(draft)
 
 
 def test_a_session_is_named_after_its_client():
     draft = draft_after("request a=1 to S1 from C2\nrun 200ms", "3 sessions=4")
     assert {"C2 asks for a session", "C2 has a session"} <= {*words_of(draft)}
-    assert "session of C2" in page_nouns(draft.scope)
+    assert "C2's session" in page_nouns(draft.scope)
 
 
 @pytest.mark.parametrize("pair", [(1, 2), (4, 5), (2, 3)])

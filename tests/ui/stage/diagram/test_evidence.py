@@ -182,7 +182,7 @@ def test_a_response_from_before_the_diagram_leads_from_the_start_of_its_lane():
 def test_an_entry_of_an_earlier_term_is_committed_with_the_counted_one():
     moves = "elect S1 with S2; request x=A to S1; crash S1; restart S1; elect S1 with S3"
     session = board(f"{moves}; request x=B to S1; copy S1 -> S3", "3")
-    assert last_result(session) == ("commits x=B: S1, S3 (x=A with it)", {3})
+    assert last_result(session) == ("commits x=B: S1, S3 (along with x=A)", {3})
 
 
 @pytest.mark.parametrize(("voter", "shows_logs"), [("S2", True), ("S4", False)])

@@ -164,10 +164,10 @@ def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_bef
 @pytest.mark.parametrize(
     ("servers", "earlier", "later", "words"),
     [
-        (5, "S2", "S3", "S2 answered earlier"),
-        (7, "S2 S3", "S4", "S2 and S3 answered earlier"),
-        (7, "S2", "S3 S7", "S2 answered earlier"),
-        (11, "S2 S3 S4 S7", "S6", "4 servers answered earlier"),
+        (5, "S2", "S3", "S2 responded earlier"),
+        (7, "S2 S3", "S4", "S2 and S3 responded earlier"),
+        (7, "S2", "S3 S7", "S2 responded earlier"),
+        (11, "S2 S3 S4 S7", "S6", "4 servers responded earlier"),
     ],
 )
 @pytest.mark.parametrize("fault", ["", "partition S5 {later}"])

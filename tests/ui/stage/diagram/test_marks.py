@@ -46,7 +46,7 @@ class TestRefusal:
         texts = [label.text for label in labels_of(sheet_of(on_clock(RIVALS)))]
         assert sorted(text for text in texts if "voted" in text or text == "no") == [
             "no to S1: voted for itself",
-            "no to S2: voted S1",
+            "no to S2: voted for S1",
             "no to S2: voted for itself",
         ]
 
@@ -65,12 +65,12 @@ class TestRefusal:
         assert sorted(it for it in texts if it.startswith("no")) == ["no to S1", *["no to S2"] * 2]
 
     def test_a_screen_reader_gets_the_reason(self):
-        assert "S3: no to S2: voted S1" in sheet_description(sheet_of(on_clock(RIVALS)))
+        assert "S3: no to S2: voted for S1" in sheet_description(sheet_of(on_clock(RIVALS)))
 
     def test_a_lesson_can_quote_the_reason(self):
         scope = on_clock(RIVALS)
         (mark,) = (mark for mark, _ in refusals(diagram_of(scope)) if mark.lane == 3)
-        assert {"no: voted S1", "refuses: voted S1"} <= {*meanings_of(mark, scope.end)}
+        assert {"no: voted for S1", "refuses: voted for S1"} <= {*meanings_of(mark, scope.end)}
 
 
 class TestLearnedCommit:

@@ -11,7 +11,7 @@ from tests.ui.stage.diagram.drafts import draft_after, words_of
     ("script", "settings", "words"),
     [
         ("crash S1\nrun 400ms", "3", "no heartbeat sent for T"),
-        ("cut S2 -> S1\nrun 900ms", "3", "heartbeats for T, losses on S2 → S1"),
+        ("cut S2 -> S1\nrun 900ms", "3", "heartbeats for T, with messages lost on S2 → S1"),
         ("crash S3\nrequest a=1 to S1\nrun 900ms", "3", "only heartbeats and retries for T"),
         ("crash S1\nrun 400ms", "3", "times out: no heartbeat for T"),
         ("crash S1\ncrash S2\nrun 900ms", "3", "times out: no majority for T"),

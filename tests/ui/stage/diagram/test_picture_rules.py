@@ -299,13 +299,18 @@ def test_the_first_of_two_leaders_is_never_left_out(barest_rivals):
 
 def test_in_a_comparison_a_voter_without_arrows_starts_with_its_vote(barest_rivals):
     assert all(2 not in arrow.lanes for arrow in barest_rivals.arrows)
-    assert "voted S1" in [sign.text for sign in barest_rivals.starts[2].signs]
+    assert "voted for S1" in [sign.text for sign in barest_rivals.starts[2].signs]
 
 
 def test_a_starting_vote_of_an_earlier_term_names_this_term():
     session = board("elect S1 with S3; timeout S2; elect S2 with S3", "5")
     start = DiagramDraft(scope_of(session, first=session.count)).diagram().starts[3]
-    assert [sign.text for sign in start.signs] == ["term 2", "voted S1", "(term 1)", "voted S2"]
+    assert [sign.text for sign in start.signs] == [
+        "term 2",
+        "voted for S1",
+        "(term 1)",
+        "voted for S2",
+    ]
 
 
 def test_two_results_for_one_request_are_two_tickets():

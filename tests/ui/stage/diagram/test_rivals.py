@@ -47,12 +47,15 @@ def test_only_granted_requests_have_arrows():
 
 
 def test_one_pill_names_all_candidates_that_it_refuses_for_one_reason():
-    assert answers(places_after(f"{THREE}; run 25ms"), 2) == ["yes to S1", "no to S3, S5: voted S1"]
+    assert answers(places_after(f"{THREE}; run 25ms"), 2) == [
+        "yes to S1",
+        "no to S3, S5: voted for S1",
+    ]
 
 
 def test_the_answer_to_a_pre_vote_names_its_candidate():
     places = places_after("timeout S1; timeout S3; run 15ms", "pre_vote=on")
-    assert answers(places, 2) == ["would vote S1", "would vote S3"]
+    assert answers(places, 2) == ["would vote for S1", "would vote for S3"]
 
 
 def test_a_single_candidate_keeps_the_arrow_of_a_refused_request():

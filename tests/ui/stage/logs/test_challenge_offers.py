@@ -38,7 +38,7 @@ def shown(person):
 
 def test_a_voter_can_be_asked_again(person):
     play(person, "every-yes-counts", Elect(1), ReachVoters(1, (2,)))
-    assert shown(person).count("The vote request of S1 reaches S2") == 1
+    assert shown(person).count("S1's vote request reaches S2") == 1
 
 
 @pytest.mark.long
@@ -58,7 +58,7 @@ def test_the_cards_keep_their_buttons_in_a_small_window(person):
 
 def test_a_candidate_can_ask_after_its_rival_has_won(person):
     play(person, "half-is-enough", Elect(1), Elect(3), ReachVoters(3, (4,)))
-    assert shown(person).count("The vote request of S1 reaches S2") == 1
+    assert shown(person).count("S1's vote request reaches S2") == 1
 
 
 @pytest.mark.long

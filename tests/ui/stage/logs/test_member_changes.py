@@ -79,7 +79,7 @@ def test_a_struck_tile_names_its_change():
 
 
 def test_a_listener_hears_a_committed_change():
-    assert "removes the voter S5" in commit_words(table_at(after(RETURNED)), PickedCommit(2, 1))
+    assert "removes voter S5" in commit_words(table_at(after(RETURNED)), PickedCommit(2, 1))
 
 
 def test_a_listener_hears_the_change():

@@ -46,7 +46,7 @@ def test_finding_the_mishaps_leaves_the_history_alone():
 def test_a_lost_request_changes_no_log():
     session = board(f"{WRITTEN}; copy S1 -> S2 but lose request")
     assert logs(session) == "1 - - - -"
-    assert "from S1 was lost" in sentence(session)
+    assert "was lost" in sentence(session)
 
 
 @pytest.mark.slow

@@ -75,7 +75,7 @@ def test_answers_stay_on_their_rows_with_the_values_that_decided():
     session = board(f"{COMMITTED}; elect S5; elect S5 with S2; reach S5 -> S4; crash S1")
     notes = [row.note.lines for row in offers_of(session).table.rows if row.note]
     assert notes == [
-        ("✗ refuses S5", "last term 0 < my 1"),
+        ("✗ rejects S5", "S5's last term is lower (0 vs. 1)"),
         ("✓ votes for S5", "in term 2"),
         ("votes from S4 S5 · needs 1 more",),
     ]
@@ -292,27 +292,27 @@ def test_a_waiting_message_hides_no_vote():
         piece.look.note if isinstance(piece.look, NoteLook) else piece.look for piece in pieces
     ]
     lines = [line for look in looks for line in getattr(look, "lines", ())]
-    assert (lines.count("✗ refuses S4"), lines.count("Deliver from S3")) == (3, 1)
+    assert (lines.count("✗ rejects S4"), lines.count("Deliver from S3")) == (3, 1)
 
 
 def test_at_an_open_question_a_defeated_candidate_shows_the_number_of_refusals():
     session = board(REFUSED)
     session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     assert offers_of(session).table.rows[3].note.lines[1:] == (
-        "S4 is not elected",
-        "3 of 5 refused",
+        "S4 isn't elected",
+        "3 of 5 voted no",
     )
 
 
 @pytest.mark.parametrize(
     ("cluster", "moves", "counts"),
     [
-        ("5 members=3", "elect S1 with S2; elect S3 with S1 S2", ["2 of 3 refused"]),
-        ("5 members=3", "elect S1 with S2 S4; elect S3 with S1 S2 S4", ["2 of 3 refused"]),
+        ("5 members=3", "elect S1 with S2; elect S3 with S1 S2", ["2 of 3 voted no"]),
+        ("5 members=3", "elect S1 with S2 S4; elect S3 with S1 S2 S4", ["2 of 3 voted no"]),
         (
             '5\nvariant "wins: votes >= 4"',
             "elect S1 with S2; elect S3 with S1 S2",
-            ["2 of 5 refused"],
+            ["2 of 5 voted no"],
         ),
         (
             '5\nvariant "wins: votes >= 2"',
@@ -325,7 +325,7 @@ def test_refusals_are_counted_by_the_voters_and_the_rule(cluster, moves, counts)
     session = board(moves, cluster)
     session.spoilers.of_story = lambda: Secrecy(phase=Phase.PENDING)
     note = offers_of(session).table.rows[2].note
-    assert [line for line in (note.lines if note else ()) if line.endswith("refused")] == counts
+    assert [line for line in (note.lines if note else ()) if line.endswith("voted no")] == counts
 
 
 @pytest.mark.parametrize(
@@ -381,7 +381,7 @@ def test_a_waiting_message_does_not_hide_who_can_win():
 
 def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
     offers = offers_of(board(f"{COMMITTED}; request x=B to S1; elect S2 with S1"))
-    lines = "✗ refuses S2", "last term 1 = my 1", "log length 1 < my 2"
+    lines = "✗ refuses S2", "same last term (1)", "log length 1 < my 2"
     pieces = logs_pieces(offers.table, offers.grid)
     note = next(
         piece
@@ -393,7 +393,7 @@ def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
 
 def test_a_possible_vote_names_the_last_terms_before_the_lengths():
     note = with_answers(board(COMMITTED), selected=2).rows[2].note
-    assert note.lines == ("✓ would vote yes", "last term 1 = my 1", "log length 1 = my 1")
+    assert note.lines == ("✓ would vote yes", "same last term (1)", "same log length (1)")
 
 
 def test_a_row_says_that_the_next_term_of_its_server_is_taken():

@@ -47,7 +47,7 @@ def test_dragging_a_tile_copies_up_to_it(shared_window):
 def test_dragging_the_tile_of_a_follower_says_why_that_is_impossible(shared_window):
     person = shared_window.open(board(COMMITTED))
     drag(person, 1, 2, 4)
-    assert "only a leader sends entries" in person.status
+    assert "only leaders send entries" in person.status
 
 
 def test_the_keyboard_makes_a_move(shared_window):

@@ -69,7 +69,7 @@ def test_a_legal_deletion_is_no_harm():
 
 
 def test_two_leaders_of_one_term_are_a_pair():
-    notes = (1, "first leader of term 1"), (3, "second leader of term 1")
+    notes = (1, "first leader in term 1"), (3, "second leader in term 1")
     assert harm_of(two_leaders()).notes == notes
 
 
@@ -126,9 +126,9 @@ def unsaved_copy():
     ("play", "told"),
     [
         (stale_count, "Ann read 1 seat sold, but Bob already had seat 2."),
-        (lost_ticket, "S3 leads without Ann's booking, although Ann already had seat 1."),
-        (two_seats, "S1 executed Bob's booking twice, so Bob has a seat too many."),
-        (two_leaders, "S1 and S3 both became the leader of term 1."),
+        (lost_ticket, "S3 is leading without Ann's booking, even though Ann already had seat 1."),
+        (two_seats, "S1 executed Bob's booking twice, so Bob has one seat too many."),
+        (two_leaders, "S1 and S3 both became the leader in term 1."),
         (unsaved_copy, "S2 acknowledged Ann's booking but doesn't have it on disk."),
     ],
 )
@@ -219,7 +219,7 @@ def test_a_note_does_not_name_a_list_of_members_like_servers():
     switched = "elect S3 with S1 S2; request x=1 to S3; copy S3 -> S1 S2; members S1 S2 S3 S4 S5"
     moves = f"{switched}; copy S3 -> S1 S2; copy S3 -> S4 S5; elect S1 with S2"
     session = board(moves, "5 members=3\nvariant direct_switch")
-    assert (1, "leads without the list “S1–S5”") in harm_of(session).notes
+    assert (1, "is leading without the list “S1–S5”") in harm_of(session).notes
 
 
 def test_the_sentence_about_a_lost_response_has_its_result():

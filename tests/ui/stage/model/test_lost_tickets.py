@@ -56,7 +56,7 @@ def test_a_deletion_after_the_commit_term_has_fallen_tears_the_ticket():
     moves += "; elect S3 with S4 S5; request book Cy to S3 from C3; copy S3 -> S4 S5"
     session = airline("no_log_check", f"{moves}; {LATE_COMMIT}; release AppendEntries S5 -> S2", 5)
     assert torn_passengers(session) == {"Ann"}
-    assert sentence(session) == "S2 deleted Ann's booking, although Ann already had seat 1."
+    assert sentence(session) == "S2 deleted Ann's booking, even though Ann already had seat 1."
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_a_deletion_after_the_commit_term_has_fallen_tears_the_ticket():
 def test_a_late_commit_tears_the_ticket_that_a_leader_lacked(moves, verb):
     session = airline("no_log_check", f"{HELD}; {moves}; {LATE_COMMIT}", 5)
     assert torn_passengers(session) == {"Ann"}
-    assert sentence(session) == f"S5 {verb} without Ann's booking, although Ann got seat 1."
+    assert sentence(session) == f"S5 {verb} without Ann's booking, even though Ann got seat 1."
 
 
 def test_a_server_that_deletes_only_a_repeat_keeps_the_booking():

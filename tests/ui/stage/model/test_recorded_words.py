@@ -38,7 +38,7 @@ def test_a_wrong_snapshot_is_not_called_an_unsaved_entry():
     start = f"{WROTE}; copy S1 -> S2 S3; copy S1 -> S2 S3; request x=2 to S1; elect S2 with S3"
     moves = f"{start}; request x=3 to S2; compact S1; copy S2 -> S1"
     told = sentence(board(moves, "3\nvariant compact_uncommitted"))
-    assert told.endswith("but its snapshot has another entry there.")
+    assert told.endswith("but its snapshot has a different entry at that index.")
 
 
 def test_each_status_of_a_torn_ticket_names_the_seat():
@@ -57,7 +57,7 @@ def test_a_response_that_never_left_the_disk_does_not_say_stored():
     ]
 
 
-@pytest.mark.parametrize(("follower", "words"), [("S2", "your term 1"), ("S5", "the newer term 1")])
+@pytest.mark.parametrize(("follower", "words"), [("S2", "your term (1"), ("S5", "a newer term (1")])
 def test_an_accepted_request_names_its_term_once(follower, words):
     *_, last = (
         it

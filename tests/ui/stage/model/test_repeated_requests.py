@@ -19,7 +19,7 @@ EXPIRED = (
 
 def test_the_caption_tells_a_repeat_from_the_first_entry():
     assert sentence(board(REPEATED, SEATS)).endswith(
-        "again: the request was repeated. No other server has entry 2 yet."
+        "again because the request was a retry. No other server has entry 2 yet."
     )
 
 

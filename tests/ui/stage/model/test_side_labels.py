@@ -35,15 +35,15 @@ def test_a_side_can_elect_a_server_whose_removal_is_not_committed():
 
 
 def test_a_side_cannot_commit_if_the_server_with_the_newest_log_does_not_campaign():
-    assert label(NO_CAMPAIGN, 3) == "3 servers, cannot commit"
+    assert label(NO_CAMPAIGN, 3) == "3 servers can't commit"
 
 
 def test_a_side_cannot_commit_if_it_needs_a_full_disk():
-    assert label(FULL_DISK, 1) == "3 servers, cannot commit"
+    assert label(FULL_DISK, 1) == "3 servers can't commit"
 
 
 def test_a_side_can_commit_beside_a_full_disk_that_it_does_not_need():
-    assert label(f"{LED}; partition S5; fill-disk S2", 1) == "4 servers, can commit"
+    assert label(f"{LED}; partition S5; fill-disk S2", 1) == "4 servers can commit"
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_a_side_says_only_its_size_while_its_only_possible_leader_catches_up():
 
 
 @pytest.mark.parametrize(
-    ("follower", "words"), [("S3", "2 servers"), ("S2", "2 servers, cannot commit")]
+    ("follower", "words"), [("S3", "2 servers"), ("S2", "2 servers can't commit")]
 )
 def test_a_minority_may_still_commit_what_the_other_side_has_acknowledged(follower, words):
     copied = f"{LED}; whiteboard on; request x=1 to S1; copy S1 -> {follower}"
@@ -80,7 +80,7 @@ def test_a_minority_may_still_commit_what_the_other_side_has_acknowledged(follow
 
 
 def test_an_obstacle_on_the_other_side_does_not_matter():
-    assert label(f"{SPLIT}; latency 400ms for S5", 1) == "3 servers, can commit"
+    assert label(f"{SPLIT}; latency 400ms for S5", 1) == "3 servers can commit"
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ SEATS = "3 machine=seats"
 
 
 @pytest.mark.parametrize(
-    ("moves", "words"), [(BOOKED, "Ann waits at S1"), (SOLD, "Ann got seat 1")]
+    ("moves", "words"), [(BOOKED, "Ann waiting on S1"), (SOLD, "Ann got seat 1")]
 )
 def test_a_client_is_named_after_its_passenger(moves, words):
     moment = board(moves, SEATS).moment

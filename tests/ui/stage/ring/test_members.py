@@ -151,7 +151,7 @@ def test_during_joint_consensus_the_cards_list_the_old_and_new_voters(
     assert not notes_in(person.session.moment)
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
-    joint = "members: old S1 S2 S3 · new S1 S2 S3 S4 S5"
+    joint = "old members: S1 S2 S3 · new: S1 S2 S3 S4 S5"
     assert voters_on_cards(person) == [joint, *["members: S1 S2 S3 · learners: S4 S5"] * 4]
     while (
         len({host.server.log.last_index for host in person.session.moment.state.hosts.values()}) > 1
@@ -199,7 +199,7 @@ def test_a_candidate_counts_the_votes_of_both_sets_of_members(person: Person) ->
     person.press("K")
     person.click_server(next(server for server in (2, 3) if person.state.hosts[server].is_up))
     person.press("T")
-    assert "needs 1 more old, 2 more new" in str(notes_in(person.session.moment))
+    assert "needs 1 more old and 2 more new" in str(notes_in(person.session.moment))
 
 
 def _knows_joint(person: Person, server: int) -> bool:
@@ -224,7 +224,7 @@ def test_a_leader_with_a_lease_is_marked(person: Person) -> None:
 
 def test_the_sides_of_a_partition_count_only_members(person: Person) -> None:
     person.window.controller.dispatch(Partition(((1, 4, 5),)))
-    assert {"1 of 3 voters, cannot commit", "2 of 3 voters, can elect a leader"} <= {
+    assert {"1 of 3 voters: can't commit", "2 of 3 voters: can elect a leader"} <= {
         *texts_of(picture(person))
     }
 
@@ -234,7 +234,7 @@ def test_a_side_without_an_old_majority_shows_its_number_of_old_members(person: 
     person.window.controller.dispatch(ChangeMembers((1, 2, 3, 4, 5)))
     step_until_voters_change(person)
     person.window.controller.dispatch(Partition(((leader, 4, 5),)))
-    assert "1 of 3 old voters, cannot commit" in texts_of(picture(person))
+    assert "1 of 3 old voters: can't commit" in texts_of(picture(person))
 
 
 def test_the_logs_and_the_diagram_show_the_same_roles_on_both_sides_of_a_partition(

@@ -56,7 +56,7 @@ def test_an_impossible_choice_says_why(shared_window, servers, words):
     dialog.reject()
 
 
-@pytest.mark.parametrize(("moves", "words"), [("", "Only a leader"), (WRITTEN, "first commit")])
+@pytest.mark.parametrize(("moves", "words"), [("", "Only a leader"), (WRITTEN, "has to commit")])
 def test_a_cluster_that_is_not_ready_says_why_and_records_nothing(shared_window, moves, words):
     person = shared_window.open(board(moves))
     events = len(person.session.branch)

@@ -71,7 +71,7 @@ def test_servers_join_one_at_a_time(shared_window: SharedWindow) -> None:
     person = shared_window.open(quiet_session())
     add_server(person)
     add_server(person)
-    assert "must first copy its log to S6" in person.window.statusBar().currentMessage()
+    assert "has to copy its log to S6" in person.window.statusBar().currentMessage()
 
 
 def test_during_a_partition_the_server_joins_the_leader(shared_window: SharedWindow) -> None:
@@ -110,4 +110,4 @@ def test_a_disabled_command_gives_the_obstacle_of_its_offer(shared_window: Share
     window = shared_window.open(quiet_session()).window
     window.controller.select(PickedServer(2))
     window.context.update_actions()
-    assert "S2 already has a vote" in window.command_actions["add-member"].toolTip()
+    assert "S2 is already a voter" in window.command_actions["add-member"].toolTip()

@@ -45,7 +45,7 @@ def ring_at(moment, size=RING):
 
 def test_a_joint_tally_says_what_its_rows_count():
     keys = [shape.key[:2] for shape, _, _ in shapes.tallies(ring_at(now(run_of(JOINT))).tallies)]
-    assert ("tally heading", "#3 confirmed by") in keys
+    assert ("tally heading", "copies of #3") in keys
 
 
 def words_after(script, **changes):
@@ -198,8 +198,8 @@ def test_the_tokens_of_a_leader_keep_clear_of_its_tally(leader):
     ("script", "size", "line"),
     [
         (ASKS, RING, "needs 1 more vote"),
-        (WROTE, RING, "#1 needs 2 more confirmations"),
-        (JOINT, RING, "#3 needs 1 more confirmation from the old list, 1 from the new"),
+        (WROTE, RING, "#1 needs 2 more acknowledgments"),
+        (JOINT, RING, "#3 needs 1 more old and 1 more new voter"),
         (ASKS, (0, 0), "votes from S1 S2 · needs 1 more"),
         (ASKS.replace("5", "9"), RING, "votes from S1 S2 · needs 3 more"),
     ],

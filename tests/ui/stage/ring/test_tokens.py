@@ -49,7 +49,7 @@ def said(text):
         ("timeout S1\ntimeout S2", {"no: voted for itself"}),
         ("server S2 term=1 log=1\nserver S1 term=1\ntimeout S1", {"no: my log is newer"}),
         ("server S2 term=5\ntimeout S1", {"no: I'm in term 5"}),
-        ("server S1 term=1 log=1,1,1\ntimeout S1", {"no: I lack #3"}),
+        ("server S1 term=1 log=1,1,1\ntimeout S1", {"no: I'm missing #3"}),
         ("server S1 term=2 log=2\nserver S2 term=2 log=1\ntimeout S1", {"no: my #1 differs"}),
         (f"{LEADER}request x=5 to S1", {"write x=5", "store #2", "stored #2", "ok: x=5"}),
         (f"{LEADER}request x=5 to S2", {"no: ask S1"}),
@@ -78,7 +78,7 @@ def test_while_time_passes_heartbeats_and_their_responses_have_no_words():
 
 def test_each_request_of_a_broadcast_has_its_words_and_its_curve():
     shown = shown_after("cluster 5 seed=1\ntimeout S1\nrun 8ms")
-    assert words_of(shown) == ["vote S1?"] * 4
+    assert words_of(shown) == ["vote for S1?"] * 4
     assert len({sign.curve for sign in shown.curves}) == 4
 
 
@@ -97,8 +97,8 @@ def tokens_during(text, size=STAGE):
 @pytest.mark.parametrize(
     ("scenario", "words"),
     [
-        ("\ntimeout S1\ntimeout S2", {"vote S1?", "vote for S2?", "✓ yes", "✗ no"}),
-        ("\nserver S2 term=5\ntimeout S1", {"vote S1? (term 1)", "✗ term 5"}),
+        ("\ntimeout S1\ntimeout S2", {"vote for S1?", "vote for S2?", "✓ yes", "✗ no"}),
+        ("\nserver S2 term=5\ntimeout S1", {"vote for S1? (term 1)", "✗ term 5"}),
         ("\nserver S1 term=1 log=1,1\ntimeout S1", {"✗ rejects", "#1 #2 #3", "✓ #3"}),
         (f"\n{LEADER}request x=5 to S2", {"x=5", "✗ ask S1", "ok"}),
         (f'reads=index\n{LEADER}request "get x" to S1', {"leader?", "✓ leader", "x is not set"}),

@@ -48,7 +48,7 @@ def test_a_refusal_has_no_numbers_until_a_lesson_has_compared_logs():
         "elect S3", "reach S3 -> S2",
     )  # fmt: skip
     moment = attrs.evolve(now(world), secrecy=Secrecy(untaught=frozenset({"log_checks"})))
-    assert note(moment, 2) == ("✗ refuses S3", "I have a newer entry")
+    assert note(moment, 2) == ("✗ rejects S3", "I have a newer entry")
 
 
 def test_logs_that_have_grown_since_the_vote_are_not_compared():
@@ -59,7 +59,8 @@ def test_logs_that_have_grown_since_the_vote_are_not_compared():
 
 
 @pytest.mark.parametrize(
-    ("bug", "reason"), [("no_log_check", CHANGED_RULE), ("vote_never_reset", "voted S1 earlier")]
+    ("bug", "reason"),
+    [("no_log_check", CHANGED_RULE), ("vote_never_reset", "voted for S1 earlier")],
 )
 def test_the_answer_of_a_changed_rule_is_not_given_the_reason_of_raft(bug, reason):
     world = after(

@@ -45,7 +45,7 @@ def test_a_read_first_waits_for_a_majority():
 def test_a_read_has_both_counts_in_joint_consensus():
     moment = now(after(f"{JOINT}; {READ}; deliver ClientRequest C2 -> S1"))
     flag = read_flag(stage_state(moment), moment.state.hosts[1])
-    assert flag.conditions[0].wordings[0].endswith("needs 1 more old, 2 more new")
+    assert flag.conditions[0].wordings[0].endswith("needs 1 more old and 2 more new voters")
 
 
 def test_a_new_leader_waits_for_its_no_op():
@@ -97,7 +97,7 @@ def test_an_open_question_does_not_tell_how_a_read_was_answered():
 
 def test_a_screen_reader_hears_the_read_index():
     table = table_after(WAITS)
-    assert "C2's read waits, with the read index 2" in row_words(table, table.rows[0])
+    assert "C2's read is waiting (read index 2)" in row_words(table, table.rows[0])
 
 
 def test_the_pole_follows_the_read_index_and_the_bar_ends_at_the_applied_entry():

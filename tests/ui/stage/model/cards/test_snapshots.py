@@ -54,7 +54,7 @@ def test_frames_show_the_stored_snapshots_in_runs_with_faults():
 
 def test_an_open_question_leaves_only_the_last_index_and_term():
     moment = attrs.evolve(now(played(COMPACTED).world), secrecy=OPEN_QUESTION)
-    assert frames(painted_cards(moment)[0])[1] == ["snapshot", "to #2, t1"]
+    assert frames(painted_cards(moment)[0])[1] == ["snapshot", "up to #2, t1"]
 
 
 def test_a_server_does_not_see_the_snapshots_of_others():

@@ -117,7 +117,7 @@ def test_a_partial_snapshot_shows_its_progress():
 def test_a_screen_reader_gets_the_values_and_the_skipped_entries():
     state = stage_state(now(repeated()))
     lines = str(row_words(state, logs_table(state).rows[0])).splitlines()
-    assert {"Counter: 5", "Skipped as repeated: #2"} <= {*lines}
+    assert {"Counter: 5", "Skipped as duplicates: #2"} <= {*lines}
 
 
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])

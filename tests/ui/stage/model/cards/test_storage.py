@@ -75,12 +75,12 @@ def texts(found):
 
 
 def test_a_saved_vote_is_on_disk():
-    assert disk("elect S1 with S2").values == ("term 1", "voted S1")
+    assert disk("elect S1 with S2").values == ("term 1", "voted for S1")
 
 
 def test_a_vote_that_a_bug_does_not_save_is_only_in_memory():
     shelf = disk(UNSAVED_VOTE)
-    assert (shelf.values, shelf.unsaved) == (("term 0", "no vote"), ("term 1", "voted S1"))
+    assert (shelf.values, shelf.unsaved) == (("term 0", "no vote"), ("term 1", "voted for S1"))
 
 
 def test_a_bug_that_does_not_save_shows_no_write():

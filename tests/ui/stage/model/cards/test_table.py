@@ -53,7 +53,7 @@ def test_a_row_names_the_role_or_the_status():
 
 
 def test_a_row_names_the_term_and_the_vote():
-    assert table_at(now(led_by(), "voted_for")).rows[1].head.stored == "term 1 · voted S1"
+    assert table_at(now(led_by(), "voted_for")).rows[1].head.stored == "term 1 · voted for S1"
 
 
 def test_a_value_that_a_recording_lacks_is_unknown():
@@ -88,7 +88,7 @@ def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():
     wait(world, "S2.last_log_index == 2")
     before = table_at(now(world)).rows[1]
     run(world, 50)
-    assert ("saving up to #2" in before.note.lines, before.body.durable) == (True, 1)
+    assert ("saving entries up to #2" in before.note.lines, before.body.durable) == (True, 1)
     assert table_at(now(world)).rows[1].note is None
 
 

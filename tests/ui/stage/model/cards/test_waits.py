@@ -37,23 +37,23 @@ def parts(moment, server=1):
 
 NOTES = {
     ASKS: "votes from S1 S2 · needs 1 more",
-    RIVALS: "has its own vote · needs 2 more · ✗ refuses S2 · voted for itself in term 1",
+    RIVALS: "has its own vote · needs 2 more · ✗ rejects S2 · voted for itself in term 1",
     "cluster 3 pre_vote=on; timeout S1": "has its own pre-vote · needs 1 more",
     "cluster 3; timeout S1": "has its own vote · needs 1 more · saving its vote",
-    "cluster 3; timeout S1; until any_leader": "#1 not confirmed yet · needs 2 · saving up to #1",
-    WROTE: "#1 confirmed by S1 · needs 2 more",
-    f"{WROTE}; copy S1 -> S2 but hold response": "#1 confirmed by S1 · needs 2 more",
+    "cluster 3; timeout S1; until any_leader": "#1 not acknowledged yet · needs 2 · saving entries up to #1",
+    WROTE: "#1 acknowledged by S1 · needs 2 more",
+    f"{WROTE}; copy S1 -> S2 but hold response": "#1 acknowledged by S1 · needs 2 more",
     f"{WROTE}; elect S2 with S3 S4; request x=2 to S2; copy S2 -> S3 S4": (
-        "its #1 confirmed by S1 · needs 2 more"
+        "its #1 acknowledged by S1 · needs 2 more"
     ),
-    OLD: "#1 waits for an entry of term 2",
-    f"{OLD}; request x=2 to S1": "#2 confirmed by S1 · needs 2 more · #1 waits for #2",
-    JOINT: "#3 confirmed by S1 · needs 1 more old, 2 more new",
+    OLD: "#1 is waiting for an entry from term 2",
+    f"{OLD}; request x=2 to S1": "#2 acknowledged by S1 · needs 2 more · #1 is waiting for #2",
+    JOINT: "#3 acknowledged by S1 · needs 1 more old and 2 more new voters",
     f"cluster 3; {LED}; partition S1 S2; members S2 S3; run 60ms": (
-        "#2 confirmed by S2 · needs 1 more · S1 does not count"
+        "#2 acknowledged by S2 · needs 1 more · S1 doesn't count"
     ),
     f"{JOINS}; crash S5; run 100ms": "waiting for S5 to catch up",
-    f"cluster 3; {LED}; transfer S2": "leadership transfer: waits for S2 to start an election",
+    f"cluster 3; {LED}; transfer S2": "leadership transfer: waiting for S2 to start an election",
     f"cluster 3; crash S3; {LED}; compact S1; restart S3; until in_flight(InstallSnapshot) > 0; run 5ms": (
         "waiting for S3 to acknowledge the snapshot"
     ),
@@ -80,23 +80,23 @@ def test_a_slide_does_not_say_that_a_read_waits_during_the_check_of_the_leader()
 
 
 def test_a_count_of_copies_does_not_name_a_lagging_learner():
-    assert parts(now(after(LEARNS)), 3) == ("#2 confirmed by S3 · needs 1 more",)
+    assert parts(now(after(LEARNS)), 3) == ("#2 acknowledged by S3 · needs 1 more",)
 
 
 @pytest.mark.parametrize(
     ("script", "variant", "text"),
     [
         (ASKS, '"wins: votes >= 4"', "votes from S1 S2 · needs 2 more"),
-        (ASKS, '"wins: votes > servers"', "votes from S1 S2 · no number is enough"),
+        (ASKS, '"wins: votes > servers"', "votes from S1 S2 · can never get enough"),
         (ASKS, "votes_counted_not_set", "2 votes · needs 1 more"),
-        (OLD, "commit_any_term", "#1 confirmed by S1 · needs 2 more"),
-        (OLD, "old_entries_block", "#1 confirmed by S1 · no number is enough"),
+        (OLD, "commit_any_term", "#1 acknowledged by S1 · needs 2 more"),
+        (OLD, "old_entries_block", "#1 acknowledged by S1 · can never get enough"),
         (OLD, '"commits: copies >= 4 and entryTerm == currentTerm"', NOTES[OLD]),
-        (JOINT, "even_majority", "#3 confirmed by S1 · needs 0 more old, 2 more new"),
+        (JOINT, "even_majority", "#3 acknowledged by S1 · needs 2 more new voters"),
         (
             JOINT,
             '"commits: copies == servers"',
-            "#3 confirmed by S1 · needs 2 more old, 4 more new",
+            "#3 acknowledged by S1 · needs 2 more old and 4 more new voters",
         ),
     ],
 )
@@ -107,13 +107,13 @@ def test_a_count_follows_the_rule_in_force(script, variant, text):
 def test_a_count_does_not_reveal_a_hidden_bug():
     world = after(WROTE, "commit_needs_all")
     world.history.hidden_variants = frozenset({"commit_needs_all"})
-    assert parts(now(world)) == ("#1 confirmed by S1",)
+    assert parts(now(world)) == ("#1 acknowledged by S1",)
 
 
 def test_a_count_does_not_run_the_function_of_a_user():
     world = after(WROTE)
     world.history.own_rules = {"replicated_index": pytest.fail}
-    assert parts(now(world)) == ("#1 confirmed by S1 · needs an unknown number",)
+    assert parts(now(world)) == ("#1 acknowledged by S1 · needs an unknown number",)
 
 
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
@@ -129,7 +129,7 @@ def test_a_question_hides_what_a_server_needs(script, facts, secrecy):
     [
         (ASKS, "votes", ()),
         (WROTE, "commits", ()),
-        (OLD, "terms", ("#1 waits for a newer entry",)),
+        (OLD, "terms", ("#1 is waiting for a newer entry",)),
         ("cluster 3; timeout S1", "disks", ("has its own vote · needs 1 more",)),
     ],
 )
@@ -198,17 +198,17 @@ def test_in_a_contested_election_each_voter_keeps_the_vote_that_it_gave():
 def test_a_leader_that_ignores_a_candidate_keeps_its_count():
     start = f"cluster 3 check_quorum=on; {LED}; crash S3; cut S1 -> S2"
     world = after(f"{start}; timeout S2; request x=1 to S1; run 50ms")
-    assert parts(now(world))[::2] == ("✗ ignores S2", "#2 confirmed by S1 · needs 1 more")
+    assert parts(now(world))[::2] == ("✗ ignores S2", "#2 acknowledged by S1 · needs 1 more")
 
 
 def test_a_narrow_card_counts_its_voters():
     *_, shortest = wordings(table_at(now(after(JOINT))).rows[0].facts)
-    assert shortest == ("3 old, 5 new members",)
+    assert shortest == ("3 old and 5 new members",)
 
 
 def test_a_narrow_card_shortens_its_voters_before_another_fact_displaces_them():
     facts = table_at(now(after(f"{JOINT}; damage S1"))).rows[0].facts
-    assert [*fact_wordings(facts)][1] == (facts[0], "3 old, 5 new members")
+    assert [*fact_wordings(facts)][1] == (facts[0], "3 old and 5 new members")
 
 
 def test_an_early_action_reserves_the_line_for_facts():
@@ -226,7 +226,7 @@ def test_the_indexes_of_a_selected_leader_get_the_line_for_facts():
     [
         ("crash S2; members S1 S2", "members: S1 S2"),
         ("damage S1", "disk is damaged"),
-        ("compact S1", "Snapshot up to entry 2 of term 1 (values: x=1; sessions: C1)"),
+        ("compact S1", "Snapshot up to entry 2 from term 1 (values: x=1; sessions: C1)"),
     ],
 )
 def test_a_screen_reader_gets_the_facts_of_a_card(action, line):
