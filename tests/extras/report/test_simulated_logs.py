@@ -155,8 +155,8 @@ LIES = {
     "state: replaced leader": lambda report: report["state"].update(leader=_old_leader(report), term=2),
     "cited line does not exist": lambda report: report["elections"][0]["lines"][0].update(line=9_999),
     "statement without lines": lambda report: report["statements"][0].update(lines=[], basis="seen"),
-    "text: X has lost data": lambda report: _say(report, f"{_new_leader(report)} has lost data."),
-    "text: term T had no winner": lambda report: _say(report, "Nobody won the term 2 election."),
+    "text: X lost data": lambda report: _say(report, f"{_new_leader(report)} lost data it had stored."),
+    "text: Nobody won the term T election": lambda report: _say(report, "Nobody won the term 2 election."),
 }  # fmt: skip
 
 

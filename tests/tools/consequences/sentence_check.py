@@ -124,12 +124,12 @@ def names(words, entries):
     for entry in entries:
         what = command_words(entry.text) if entry.command else "the no-op"
         passenger = what.removesuffix("'s booking")
-        known |= {what, f"“{what}”", f"{what} of term {entry.term}"}
-        known |= {f"{what} (#{entry.index})", f"{what} #{entry.index}"}
+        known |= {what, f"“{what}”", f"{what} from term {entry.term}"}
+        known.add(f"{what} (#{entry.index})")
         known |= {passenger, f"{passenger}'s booking"}
         if entry.configuration:
-            known |= {f"the change of members (#{entry.index})", "a membership change"}
-    return {*re.split(", | and ", words.removeprefix("the bookings of "))} <= known
+            known |= {f"the membership change (#{entry.index})", "a membership change"}
+    return {*re.split(", | and ", words.removeprefix("the bookings for "))} <= known
 
 
 def leads(server, term):
@@ -177,14 +177,14 @@ def times_out(run, server):
     return run.records[0].part == server and isinstance(act, acts.Timeout | acts.Elect)
 
 
-@says("<server> starts? no election")
+@says("<server> (?:doesn't|don't) start an election")
 def starts_no_election(run, server):
     old, new = run.changes(server)[0]
     return old.current_term == new.current_term
 
 
 @says("A client sends <words> to <server>")
-@says("<words> books (?:at|with) <server>")
+@says("<words> asks <server> for a seat")
 def client_sends(run, words, server):
     act = run.records[0].event.act
     return command_words(act.command) in (words, f"{words}'s booking") and act.target == server
@@ -195,12 +195,12 @@ def shares_rule(run, server):
     return bool(run.world.network.variants_of(server))
 
 
-@says("The network is repaired")
+@says("The network heals")
 def is_healed(run):
     return not (run.world.network.groups or run.world.network.cuts)
 
 
-@says("The network separates <servers> from all other servers")
+@says("The network cuts <servers> off from all the other servers")
 def is_cut_off(run, group):
     others = run.servers.keys() - group
     return all(run.world.network.is_cut(inside, other) for inside in group for other in others)
@@ -211,7 +211,7 @@ def has_clock(run):
     return not run.world.network.is_whiteboard
 
 
-@says("The clock runs for .*, and you decide the same way <words>")
+@says("The clock runs for .*, and you make the same decision <words>")
 def decides_again(run, times):
     answers = [record.event for record in run.records if isinstance(record.event, ActionPerformed)]
     count = sum(isinstance(event.act, acts.Decide) and not event.note for event in answers)
@@ -235,7 +235,7 @@ def has_no_winner(run):
     return not any(type(old.role) is not Leader is type(new.role) for old, new in changes)
 
 
-@says("From here on, only the named messages arrive")
+@says("From here on, a message only arrives if it's mentioned")
 def is_on_whiteboard(run):
     return run.world.network.is_whiteboard
 
@@ -249,7 +249,7 @@ def reaches(run, sender, receivers):
     return receivers <= {flight.target for flight in arrived if flight.source == sender}
 
 
-@says(".* from <server> is lost on its way to <servers>")
+@says(".* from <server> is lost on the way to <servers>")
 def are_lost(run, sender, receivers):
     events = (record.event for record in run.records if isinstance(record.event, ActionPerformed))
     lost = (
@@ -261,7 +261,7 @@ def are_lost(run, sender, receivers):
 # Elections
 
 
-@says("<server> wins? term <number> with <servers>")
+@says("<server> wins? term <number> with (?:a vote|votes) from <servers>")
 def wins(run, server, term, voters):
     has_begun = any(leads(new, term) and not leads(old, term) for old, new in run.changes(server))
     return has_begun and voters <= run.voters(server, term)
@@ -328,7 +328,7 @@ def commit(run, servers, words):
     return all(names(words, run.committed(server)) for server in servers)
 
 
-@says("<server> decides? that the cluster consists of <servers>")
+@says("<server> changes? the membership to <servers>")
 def sets_members(run, server, voters):
     return {*run.servers[server].log.configuration.voters} == voters
 
@@ -362,7 +362,7 @@ def received(run, server, index):
     return [it for sent in messages for it in getattr(sent, "entries", ()) if it.index == index]
 
 
-@says("<servers> confirms? <words> but keeps? <words>, because both have index <number> and term <number>")  # fmt: skip
+@says("<servers> acknowledges? <words> but keeps? <words> because both have index <number> and term <number>")  # fmt: skip
 def keep_rival(run, servers, sent, kept, index, term):
     return all(
         names(sent, [entry for entry in received(run, server, index) if entry.term == term])
@@ -373,7 +373,7 @@ def keep_rival(run, servers, sent, kept, index, term):
 
 
 @says(
-    "<servers> skips? <words> at index <number> without a check, because this request begins inside .*"
+    "<servers> skips? <words> at index <number> without checking because the request starts inside .*"
 )
 def trust_snapshot(run, servers, sent, index):
     return all(
@@ -388,7 +388,7 @@ def goes_back(run, leader):
     return any(flight.target == leader and not flight.message.success for flight in responses)
 
 
-@says("<server> leads? without <words>")
+@says("<server> starts? leading without <words>")
 def leads_without(run, server, words):
     committed = {entry for at in run.servers for entry in run.committed(at, ever=True)}
     return names(words, committed - {*entries_of(run.servers[server])})
@@ -399,7 +399,7 @@ def outlives_crash(run, server):
     return reaches(run, run.me, {server}) and not run.world.hosts[run.me].is_up
 
 
-@says("<words> (?:sends the booking|send their bookings) again(?:, and get.*)?")
+@says("<words> (?:retries the booking|retry their bookings)(?: and get.*)?")
 def ask_again(run, passengers):
     sent = [flight.message.command.text for flight in run.sent(ClientRequest, ever=True)]
     return all(sent.count(f"book {name}") > 1 for name in re.split(", | and ", passengers))
@@ -408,31 +408,31 @@ def ask_again(run, passengers):
 # Endings
 
 
-@says("<words>(?: sends the booking again, and)? gets seat <number>")
+@says("<words>(?: retries the booking and)? gets seat <number>")
 def gets_seat(run, passenger, seat):
     owners = {server.replica.values.get(f"seat {seat}") for server in run.servers.values()}
     return passenger in owners and bool(run.confirmers(passenger))
 
 
-@says("<words>(?: send their bookings again, and)? get their tickets")
+@says("<words>(?: retry their bookings and)? get their tickets")
 def get_tickets(run, passengers):
     return all(map(run.confirmers, re.split(", | and ", passengers)))
 
 
-@says("<words> (?:has no ticket|have no tickets)(?: yet)?")
+@says("<words> (?:doesn't have a ticket|don't have tickets)(?: yet)?")
 def lack_tickets(run, passengers):
     each = re.split(", | and ", passengers)
     return all(client_waits(run, name) or not run.confirmers(name) for name in each)
 
 
-@says("<words> (?:has no ticket|have no tickets), because <server> (?:is|are) not the leader")
+@says("<words> (?:doesn't have a ticket|don't have tickets) because <server> (?:isn't|aren't) the leader")
 def asked_no_leader(run, passengers, server):
     host = run.world.hosts[server]
     is_leader = host.is_up and isinstance(host.server.role, Leader)
     return lack_tickets(run, passengers) and not is_leader
 
 
-@says("Entry <number> had no conflict, so deleting it is a risk: .*")
+@says("Entry <number> didn't conflict, so deleting it is risky")
 def had_no_conflict(run, index):
     log, sent = run.decision.server.log, run.decision.flight.message.entries
     return all(log.term_at(it.index) in (None, it.term) for it in sent if it.index <= index)
@@ -457,7 +457,7 @@ def sells_each_seat_once(run):
     return len(seats) == len({*seats})
 
 
-@says("You became a <words> only later")
+@says("You didn't become a <words> until later")
 def has_later_role(run, role):
     return type(run.world.hosts[run.me].server.role).__name__.lower() == role.replace("-", "")
 
@@ -467,7 +467,7 @@ def has_one_leader(run, term):
     return sum(has_won(run, server, term) for server in run.servers) <= 1
 
 
-@says("As entry <number>, <server> executed <words>, but <server> later executed <words>")
+@says("At index <number>, <server> executed <words>, but <server> later executed <words>")
 def disagree(run, index, first, old, second, new):
     both = has_committed(run, first, old, index) and has_committed(run, second, new, index)
     return both and old != new
@@ -482,18 +482,18 @@ def is_gone(run, words):
 
 
 @says("No client got “ok” for <words>, so no promise is broken")
-@says("<words> has no ticket, so no promise is broken")
+@says("<words> never got a ticket, so no promise is broken")
 def is_unconfirmed(run, words):
     return not run.confirmers(words)
 
 
-@says("The confirmed command <words> is kept")
+@says("The confirmed command <words> survives")
 @says("<words> keeps (?:his|her|the) seat")
 def is_kept(run, words):
     return agree(run) and bool(run.confirmers(words))
 
 
-@says("No server executes a different entry")
+@says("No two servers execute different entries at the same index")
 def agree(run):
     entries = {entry for server in run.servers for entry in run.committed(server, ever=True)}
     return len(entries) == len({entry.index for entry in entries})
@@ -509,18 +509,18 @@ def rightly_executed(run):
     return machine
 
 
-@says("The request has its effect once")
+@says("The request takes effect exactly once")
 def has_one_effect(run):
     return run.servers[run.me].replica.machine == rightly_executed(run)
 
 
-@says("On your server, the request <words> has <words>")
+@says("On your server, the request <words> (?=has |takes )<words>")
 def has_wrong_effect(run, words, effect):
     command, (old, new) = run.decision.execution.command, run.changes(run.me)[0]
     machine = old.replica.machine
     for entry in entries_of(new, old.last_applied + 1, run.decision.execution.index - 1):
         machine = machine.execute(entry.text)[0]
-    expected = {"no effect": machine, "its effect twice": machine.execute(command.text)[0]}
+    expected = {"has no effect": machine, "takes effect twice": machine.execute(command.text)[0]}
     return command_words(command.text) == words and new.replica.machine == expected[effect]
 
 
@@ -530,33 +530,33 @@ def read_results(run):
     return {response.result for response in responses if response.serial == read.serial}
 
 
-@says("The read misses a command that was committed before it")
+@says("The read misses a command that was committed before the read began")
 def is_stale(run):
     newest = max(run.servers.values(), key=lambda server: server.last_applied)
     _, result = newest.replica.machine.execute(run.decision.read.pending.command.text)
     return bool(read_results(run) - {result})
 
 
-@says("No client reads an old value")
+@says("No client reads a stale value")
 def is_not_stale(run):
     return not is_stale(run)
 
 
-@says("You kept entry <number>, but the snapshot replaced the entry before it, .*")
+@says("You kept entry <number>, but the snapshot replaced the entry before it")
 def follows_other_entries(run, index):
     old, new = run.decision.server.log, run.servers[run.me].log
     return new[index] == old[index] and new.term_at(index - 1) != old.term_at(index - 1)
 
 
-@says("Your log contains nothing that conflicts with the snapshot")
+@says("Nothing in your log conflicts with the snapshot")
 def fits_snapshot(run):
     return not {*run.servers[run.me].log} & {*run.decision.server.log}
 
 
 COST = (
-    " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|during a needless disk write)"
+    " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|until an unnecessary disk write finishes)"
 )
-IN_TIME = " (?:after .*|without this delay)"
+IN_TIME = " (?:after .*|soon after you decide|right away)"
 
 
 @says(f"The cluster has a leader{IN_TIME}")
@@ -576,76 +576,76 @@ def has_no_leader(run):
     return not has_leader(run)
 
 
-@says("The client still waits for its response for <words>")
-@says("<words> still waits for (?:his|her|the) ticket")
+@says("The client still doesn't get a response to <words>")
+@says("<words> (?:is still waiting for|still doesn't get) (?:his|her|the) ticket")
 def client_waits(run, words):
     operations = (client.operation for client in run.world.clients.values() if client.operation)
     return any(command_words(it.command.text) in (words, f"{words}'s booking") for it in operations)
 
 
-@says(f"The client gets its response for <words>{IN_TIME}")
+@says(f"The client gets a response to <words>{IN_TIME}")
 @says(f"<words> gets (?:his|her|the) ticket{IN_TIME}")
-@says(f"The client waits for its response for <words>{COST}")
-@says(f"<words> waits for (?:his|her|the) ticket{COST}")
+@says(f"The client doesn't get a response to <words>{COST}")
+@says(f"<words> doesn't get (?:his|her|the) ticket{COST}")
 def client_is_answered(run, words):
     return bool(run.confirmers(words))
 
 
 @says(f"The client gets the result of its read{IN_TIME}")
-@says(f"The client waits for the result of its read{COST}")
+@says(f"The client doesn't get the result of its read{COST}")
 def read_is_answered(run):
     return bool(read_results(run))
 
 
-@says("The client still waits for the result of its read")
+@says("The client still doesn't get the result of its read")
 def read_waits(run):
     return not read_results(run)
 
 
 @says(f"You store entry <number>{IN_TIME}")
-@says(f"You lack entry <number>{COST}")
+@says(f"You don't have entry <number>{COST}")
 def you_store(run, index):
     me, sent = run.servers[run.me], run.decision.flight.message.entries[-1]
     return index <= me.log.snapshot_index or sent in entries_of(me, index, index)
 
 
-@says("You still lack entry <number>")
+@says("You still don't have entry <number>")
 def you_lack(run, index):
     return not you_store(run, index)
 
 
 @says(f"You execute entry <number>{IN_TIME}")
-@says(f"You cannot execute entry <number>{COST}")
+@says(f"You can't execute entry <number>{COST}")
 def you_have_executed(run, index):
     return run.servers[run.me].last_applied >= index
 
 
-@says("You still cannot execute entry <number>")
+@says("You still can't execute entry <number>")
 def you_have_not_executed(run, index):
     return not you_have_executed(run, index)
 
 
-@says(f"<server> has your response{IN_TIME}")
-@says(f"<server> waits for you{COST}")
+@says(f"<server> gets your response{IN_TIME}")
+@says(f"<server> doesn't get your response{COST}")
 def has_your_response(run, server):
     changed = (record for record in run.records if record.part == server and record.ended)
     arrived = (record.event for record in changed if isinstance(record.event, Delivered))
     return any(event.flight.source == run.me for event in arrived)
 
 
-@says("<server> still waits for you")
+@says("<server> still doesn't get your response")
 def waits_for_you(run, server):
     writes = run.world.hosts[run.me].disk.writes
     moving = [flight.target for flight in run.world.flights.values() if flight.source == run.me]
     return server in (*moving, *(to for write in writes for to, _ in write.messages))
 
 
-@says("<words> still wait for their tickets")
+@says("<words> are still waiting for their tickets")
 def clients_wait(run, passengers):
     return all(client_waits(run, passenger) for passenger in re.split(", | and ", passengers))
 
 
-@says("The cluster has committed this entry anyway, so you fall behind")
+@says("The cluster has committed that entry anyway, so you fall behind")
 def is_behind(run):
     committed = (entry for server in run.servers for entry in run.committed(server, ever=True))
     return any(entry.index > run.servers[run.me].commit_index for entry in committed)
@@ -662,44 +662,46 @@ def have_confirmed(run, holders, index, leader):
     return len(holders) >= run.majority and (has_snapshots or holders <= confirmed | {leader})
 
 
-@says("Half of the servers store entry <number>, and each majority includes one of them")
+@says("Half the servers have entry <number>, and every majority includes one of them")
 def half_store(run, index):
     term = run.decision.server.log.term_at(index)
     return 2 * sum(it.log.term_at(index) == term for it in run.servers.values()) >= len(run.servers)
 
 
-@says("Every server has confirmed entry <number>, so every later leader has it .*")
+@says("Every server has acknowledged entry <number>, so every future leader will have it .*")
 def all_have_confirmed(run, index):
     return have_confirmed(run, {*run.servers}, index, run.me)
 
 
-@says("A majority has confirmed entry <number>, and no term lies between its term <number> and your term <number>")  # fmt: skip
+@says("A majority has acknowledged entry <number>, and there's no term between that entry's term [(]<number>[)] and yours [(]<number>[)]")  # fmt: skip
 def is_from_previous_term(run, index, term, own_term):
     copies = sum(server.log.term_at(index) == term for server in run.servers.values())
     return copies >= run.majority and term + 1 == own_term == run.decision.server.current_term
 
 
-@says("Your last entry is from the leader's term <number>, so the leader has all your entries .*")
+@says("Your last entry is from the leader's term [(]<number>[)], so the leader has all your entries .*")
 def ends_in_leaders_term(run, term):
     return run.changes(run.me)[0][1].log.last_term == term == run.decision.flight.message.term
 
 
-@says("It has committed entry <number>")
+@says("It has already committed entry <number>")
 def sender_has_committed(run, index):
     return run.decision.flight.message.leader_commit >= index
 
 
-@says("Nothing breaks, because the response promises neither a vote nor a new entry")
-@says("If a crash erases only the term, it is as if the request had been lost")
+@says("Nothing breaks, since the response doesn't promise a vote or a new entry")
+@says("If a crash erases only the term, it's as if the request had been lost")
 def changes_only_the_term(run):
     old, new = run.changes(run.me)[0]
     return new.current_term > old.current_term and new.log == old.log and not new.voted_for
 
 
-@says("So no server without this entry can win an election|Raft still waits, because .*")
-@says("This is what Raft does|This protects the entry only while the members stay the same")
-@says("Only a broken rule lets such entries differ")
-@says("After that, the cluster recovers anyway")
+@says("That means a server without this entry can't win an election")
+@says("Raft waits anyway to keep its rule simple|This is what Raft does")
+@says("That only protects the entry as long as the membership doesn't change")
+@says("In another run, a commit could depend on your copy|That violates Log Matching")
+@says("Entries like these can only differ if a rule is broken")
+@says("After that, the cluster recovers")
 def names_nothing(run):
     return True
 
@@ -707,7 +709,7 @@ def names_nothing(run):
 def statements_of(text):
     """Split a text into its sentences, and a sentence with several predicates into one for each."""
     for sentence in filter(None, re.split(r"\.(?: |$)", text)):
-        first, *predicates = re.split(rf", (?:and )?(?=(?:{VERBS})s?\b)", sentence)
+        first, *predicates = re.split(rf"(?:,? and|,) (?=(?:{VERBS})s?\b)", sentence)
         first = re.sub(r"^Bad luck: (.)", lambda found: found[1].upper(), first)
         yield first
         if predicates:
@@ -715,7 +717,7 @@ def statements_of(text):
             yield from (f"{subject} {predicate}" for predicate in predicates)
 
 
-VERBS = "also vote|answer|ask|commit|confirm|copie|copy|decide|delete|forget|give|install|lead|learn|lose|mark|refuse|reject|send|start|step|take|vote|win"
+VERBS = "acknowledge|also vote|answer|ask|change|commit|copie|copy|delete|doesn't|don't|forget|give|install|learn|lose|mark|refuse|reject|send|start|step|take|vote|win"
 
 FIXED = {*statements_of(f"{result_text.NO_HARM_FOUND} {consequence.NO_DELAY_FOUND}")}
 """The sentences that are the same for every run."""

@@ -7,6 +7,7 @@ from tests.extras.report.simulated_logs.truth import Span
 
 _NAME = r"[\w.:\[\]/-]*[\w\]]"
 _NAMES = rf"(?:{_NAME}(?:, {_NAME})* and )?{_NAME}"
+_TITLE = rf"(?P<names>{_NAME})(?: \(term (?P<term>\d+)\))?"
 
 
 def _won(truth, servers, term, until):
@@ -45,31 +46,32 @@ def _had(kind):
 
 
 CLAIMS = {
-    rf"(?<![\w.:-])(?!server )(?P<names>{_NAME}) (?:became|was) the leader(?: of term (?P<term>\d+))?": _won,
-    rf"so (?P<names>{_NAME}) won term (?P<term>\d+)": _won,
-    rf"(?:leader is|they show is) (?P<names>{_NAME})(?: \(term (?P<term>\d+)\))?": _won,
-    rf"(?:from the leader|leader before was|regarded|last leader of {_NAME} was) (?P<names>{_NAME})": _led,
-    rf"The leader (?P<names>{_NAME}) (?:had|gave|handed|sent|was shut|was removed)": _led,
-    rf"(?P<names>{_NAMES}) started the election of term (?P<term>\d+)": _campaigned,
-    rf"term (?P<term>\d+) with the votes of (?P<names>{_NAMES})": _voted,
-    r"No server won the election of term (?P<term>\d+)": _had_no_winner,
-    r"term (?P<term>\d+) had no winner": _had_no_winner,
+    rf"(?<![\w.:-])(?!server )(?P<names>{_NAME}) (?:became|was) leader(?: of term (?P<term>\d+))?": _won,
+    rf"so (?P<names>{_NAME}) must have won term (?P<term>\d+)": _won,
+    rf"logs show, {_TITLE} is the leader at the end": _won,
+    rf"last leader it found was {_TITLE}": _won,
+    rf"(?:from the leader,|previous leader was|last leader {_NAME} knew of was) (?P<names>{_NAME})": _led,
+    rf"saw (?P<names>{_NAME}) as the leader": _led,
+    rf"The leader, (?P<names>{_NAME}), (?:had|stepped|made|sent|was shut|was removed)": _led,
+    rf"(?P<names>{_NAMES}) started an election for term (?P<term>\d+)": _campaigned,
+    rf"term (?P<term>\d+) with votes from (?P<names>{_NAMES})": _voted,
+    r"Nobody won the term (?P<term>\d+) election": _had_no_winner,
     re.escape(NO_LEADER_YET): _had_no_leader_yet,
-    rf"(?P<names>{_NAME}) (?:had )?crashed or was killed": _had("crashed"),
-    rf"such requests, so (?P<names>{_NAMES}) led": _led,
-    rf"(?P<names>{_NAME}) (?:was|began to) shut down": _had("stopped"),
-    rf"\b(?!leader |it )(?P<names>{_NAME}) was removed": _had("removed"),
-    rf"(?P<names>{_NAME}) gave up its role, because it could not reach a majority": _had(
+    rf"(?P<names>{_NAME})(?: crashed or was|, had crashed or been) killed": _had("crashed"),
+    rf"these requests, so (?P<names>{_NAMES}) must have been leader": _led,
+    rf"(?P<names>{_NAME}),? (?:was shut|started shutting) down": _had("stopped"),
+    rf"\b(?!leader |it )(?P<names>{_NAME}),? was removed": _had("removed"),
+    rf"(?P<names>{_NAME}), stepped down because it couldn't reach a majority": _had(
         "lost majority"
     ),
-    rf"(?:could not reach (?!a majority)|Requests of {_NAMES} to )(?P<names>{_NAME})": _had(
+    rf"(?:couldn't reach (?!a majority)|Requests from {_NAMES} to )(?P<names>{_NAME})": _had(
         "unreachable"
     ),
-    rf"The disk of (?P<names>{_NAME}) was slow": _had("slow_disk"),
-    rf"(?:likely|possible) cause: a write to the disk of (?P<names>{_NAME}) began": _had(
+    rf"The disk on (?P<names>{_NAME}) was slow": _had("slow_disk"),
+    rf"(?:Likely|Possible) cause: a disk write on (?P<names>{_NAME}) started": _had(
         "slow_disk"
     ),
-    rf"(?P<names>{_NAME}) (?:has lost|lacks) data": _had("lost_data"),
+    rf"(?P<names>{_NAME}) (?:lost|is missing) data": _had("lost_data"),
 }
 """Expressions, each with the function that says whether the claim is true for one of the named servers."""
 
