@@ -495,16 +495,19 @@ def test_wrong_mapping_is_refused_instead_of_accusing_the_program(mapping):
     ("mapping", "parts"),
     [
         ("\n[vote_request", ["TOML"]),
-        ("\n[vote_reqest]", ["Line 2", "vote_request"]),
-        ("[vote_request]\ntyp = 'a'", ["Line 2", '"type"']),
-        ("[vote_request]\ntype = 1", ["Line 2", "text"]),
-        ("[entry.fields]\n\nterm = 'trem'", ["Line 3", '"term"']),
-        ("[entry.fields]\nterm = 1", ["Line 2", "text"]),
-        ("[entry.fields]\na.b = 'term'", ["Line 2", "quotation marks"]),
-        ("[entry.fields]\nindex = { means = 'index', offset = true }", ["Line 2", "number"]),
-        ("[vote_request.fields]\nTerm = 'term'", ["Line 2", "Term", "candidate_id"]),
-        ("[append_request.fields]\n\nlog = 'entries'", ["Line 3", "log", "leader_id"]),
-        ("[append_response.fields]\nterm = { means = 'echo', of = 'x' }", ["Line 2", "x"]),
+        ("\n[vote_reqest]", ["line 2", "vote_request"]),
+        ("[vote_request]\ntyp = 'a'", ["line 2", '"type"']),
+        ("[vote_request]\ntype = 1", ["line 2", "must be a string"]),
+        ("[entry.fields]\n\nterm = 'trem'", ["line 3", '"term"']),
+        ("[entry.fields]\nterm = 1", ["line 2", "must be a string"]),
+        ("[entry.fields]\na.b = 'term'", ["line 2", "in quotes"]),
+        (
+            "[entry.fields]\nindex = { means = 'index', offset = true }",
+            ["line 2", "must be an integer"],
+        ),
+        ("[vote_request.fields]\nTerm = 'term'", ["line 2", "Term", "candidate_id"]),
+        ("[append_request.fields]\n\nlog = 'entries'", ["line 3", "log", "leader_id"]),
+        ("[append_response.fields]\nterm = { means = 'echo', of = 'x' }", ["line 2", "x"]),
     ],
 )
 def test_mistake_in_a_mapping_is_located(mapping, parts):
@@ -543,7 +546,7 @@ def test_placeholder_at_the_start_of_a_log_is_no_entry():
 @pytest.mark.parametrize("body", [{}, {"term": "9"}, {"term": True}])
 def test_missing_or_mistyped_field_is_not_understood(body):
     rest = {"last_log_index": 0, "last_log_term": 0}
-    with pytest.raises(ProgramError, match="field term"):
+    with pytest.raises(ProgramError, match="term field"):
         translator_of(PLAIN).read(Envelope(1, 2, "RequestVote", rest | body))
 
 

@@ -38,7 +38,7 @@ def test_an_error_is_counted_only_for_its_own_lines(tmp_path):
 
 
 def test_an_error_in_a_response_does_not_show_an_unreachable_server(tmp_path):
-    assert "could not reach" not in problem(tmp_path, FAILS("unexpected command"))
+    assert "couldn't reach" not in problem(tmp_path, FAILS("unexpected command"))
 
 
 def test_a_heartbeat_shows_that_its_sender_has_led(tmp_path):
@@ -176,7 +176,7 @@ def test_a_panic_is_reported_if_the_roles_fit_no_single_server(tmp_path, others)
 )
 def test_an_excerpt_that_begins_with_the_loss_of_the_role_tells_it(tmp_path, program, line):
     (told,) = LogReport(account_of(tmp_path, program, line)).sentences()
-    assert "was no longer" in told.text
+    assert "was no longer the leader" in told.text
 
 
 @pytest.mark.parametrize(

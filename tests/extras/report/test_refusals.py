@@ -22,7 +22,7 @@ REFUSALS = line(10, "b", REFUSAL), line(10, "c", REFUSAL)
 def refusals(tmp_path):
     def find(*lines):
         problems = LogReport(account_of(tmp_path, "hashicorp-raft", *lines)).problems()
-        return [statement for statement in problems if "refused" in statement.text]
+        return [statement for statement in problems if "denied" in statement.text]
 
     return find
 
@@ -38,7 +38,7 @@ def refusals(tmp_path):
 )
 def test_two_refusals_because_of_a_leader_are_both_told(refusals, lines):
     (statement,) = refusals(*lines)
-    assert statement.text.startswith("Server b and Server c refused")
+    assert statement.text.startswith("Server b and Server c denied")
 
 
 def test_the_statement_names_the_leader_of_the_voters(refusals):

@@ -50,7 +50,7 @@ def test_a_time_of_day_is_read_without_a_date(tmp_path):
 
 def test_the_silence_of_a_server_that_has_just_won_is_no_sign_of_an_outage(tmp_path):
     report = LogReport(account_of(tmp_path, "hashicorp-raft", *JUST_WON))
-    assert "whole cluster" not in " ".join(report.as_text())
+    assert "the cluster had no leader" not in " ".join(report.as_text())
 
 
 @pytest.mark.parametrize("action", ["aborting pipeline", "pipelining"])

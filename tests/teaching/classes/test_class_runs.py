@@ -32,31 +32,31 @@ CLAIMS = {
         "one commit": 'received("seat 3") and committed("book Dan") and waiting == 2',
     },
     "The partition heals": {"step down": 'S4.term == 3 and S4.role == "follower"'},
-    "Who may become the leader?": {"refused": "votes(S4) == 2 and not can_win(S4)"},
-    "The leader repairs the log": {
+    "Who can become the leader?": {"refused": "votes(S4) == 2 and not can_win(S4)"},
+    "The leader repairs the logs": {
         "request": "next_index(S4) == 4 and in_flight(Heartbeat) == 4",
         "rejection": "next_index(S4) == 4 and in_flight(AppendEntriesResponse) >= 2",
         "second request": "next_index(S4) == 3 and requests_with_entries(S4) == 1",
         "repaired": 'copies("book Dan") == 5 and copies("book Cy") == 0 and waiting == 2',
     },
-    "Summary: four rules": {
+    "Summary: Four rules": {
         "commit": 'copies("book Eve") == 3 and committed("book Cy") and waiting == 0',
         "protect": "crashed(S3) and not can_win(S5)",
         "elect": "leader == S1",
         "repair": 'has(S5, "book Eve")',
     },
-    "Reserve: Followers learn of the commit": {
+    "Backup: Followers find out what's committed": {
         "leader knows": "S1.commit_index == 6 and S2.commit_index == 5",
         "all know": "logs_agree and S5.commit_index == 6",
     },
-    "Reserve: A split vote": {
+    "Backup: A split vote": {
         "split vote": "votes(S2) == 2 and votes(S5) == 2",
         "next term": "leader == S3 and S3.term == 9",
     },
-    "Reserve: A booking without a majority": {
+    "Backup: A booking without a majority": {
         "loss": 'not has(S2, "book Bob") and not committed("book Bob")'
     },
-    "Reserve: Messages get lost": {
+    "Backup: Messages get lost": {
         "lost": 'copies("book Ann") == 2 and not committed("book Ann")',
         "again": 'copies("book Ann") == 3 and committed("book Ann")',
     },
@@ -64,21 +64,23 @@ CLAIMS = {
         "refused": "not can_win(S5) and refusals(S5) == 2",
         "elected": 'any_leader and has(leader, "book Bob")',
     },
-    "Figure 8: Leaders crash": {
+    "Figure 8: When leaders crash": {
         "(c)": 'copies("x=B") == 3 and not committed("x=B")',
         "(d)": 'S5.term == 5 and copies("x=B") == 0',
     },
-    "Reserve: Figure 8: Another ending": {"(e)": 'committed("x=B") and not can_win(S5)'},
+    "Backup: The other ending of Figure 8": {"(e)": 'committed("x=B") and not can_win(S5)'},
     "A duplicate request": {
         "two seats": 'S2.last_log_index == 2 and S3.last_log_index == 2 and value(S1, "seat 2") == "Bob"'
     },
-    "Bob asks a new leader": {"one seat": 'entry(S2, 2).is_repeated and received("seat 1")'},
+    "Bob retries with a new leader": {
+        "one seat": 'entry(S2, 2).is_repeated and received("seat 1")'
+    },
     "A stale read": {"stale": 'received("1") and not linearizable'},
     "A majority confirms the leader": {
         "waiting": "waiting == 1",
         "fresh": 'received("2") and S3.last_log_index == 2',
     },
-    "A read at a new leader": {
+    "Reading from a new leader": {
         "read": "waiting == 1 and S3.commit_index == 0",
         "confirmed": "waiting == 1 and match_index(S2) == 2 and S3.last_applied == 0",
         "fresh": 'received("1") and S3.commit_index == 3',
@@ -88,7 +90,7 @@ CLAIMS = {
         "restart": "S3.last_log_index == 2 and S1.snapshot_index == 5",
         "installed": 'S3.snapshot_index == 5 and value(S3, "seat 2") == "Bob"',
     },
-    "Reserve: A follower takes a snapshot": {
+    "Backup: A follower takes a snapshot": {
         "snapshot": 'committed("book Bob") and S2.snapshot_index == 2'
     },
     "A new server replaces an old one": {
@@ -101,27 +103,27 @@ CLAIMS = {
         "new list": "S3.commit_index == 5 and voters == 3 and not joint_consensus",
         "one voter": "S3.last_log_index == 3 and voters == 4 and not joint_consensus",
     },
-    "Reserve: A leader removes itself": {
+    "Backup: A leader removes itself": {
         "one copy": "leader == S1 and S2.last_log_index == 2 and S1.commit_index == 1",
         "committed": "not any_leader and S1.commit_index == 2",
         "new leader": "leader == S2 and voters == 3",
     },
-    "Reserve: Which entries survive a snapshot?": {
+    "Backup: Which entries survive a snapshot?": {
         "kept": "S5.snapshot_index == 2 and S5.last_log_index == 3 and term_at(S1, 2) == 1",
         "discarded": "S1.snapshot_index == 2 and S1.last_log_index == 2",
     },
-    "Reserve: An election in joint consensus": {
+    "Backup: An election during joint consensus": {
         "elected": "leader == S1 and joint_consensus",
         "new list": "S1.commit_index == 4 and voters == 5 and not joint_consensus",
     },
 }
 """For the title of a slide, what the sentences of its stops claim."""
 
-FIGURE_8 = ["Figure 8: Leaders crash", "Reserve: Figure 8: Another ending"]
-LOST = "Reserve: Messages get lost"
+FIGURE_8 = ["Figure 8: When leaders crash", "Backup: The other ending of Figure 8"]
+LOST = "Backup: Messages get lost"
 CLIENTS = [
     "A duplicate request",
-    "Bob asks a new leader",
+    "Bob retries with a new leader",
     "A stale read",
     "A majority confirms the leader",
 ]
@@ -237,7 +239,7 @@ def test_the_wrong_snapshot_begins_with_the_logs_and_terms_of_its_slide():
         hosts = session.moment.state.hosts.values()
         return [(host.server.current_term, host.server.log.last_index) for host in hosts]
 
-    slide = live("Reserve: A follower takes a snapshot")
+    slide = live("Backup: A follower takes a snapshot")
     slide.restore(slide.stops[0])
     assert servers(of_belief(slide.session, "compact_uncommitted").run) == servers(slide.session)
 
@@ -254,6 +256,6 @@ def test_the_picture_of_a_handout_shows_what_the_sentences_have_told():
 
 @pytest.mark.usefixtures("qapp")
 def test_a_handout_prints_the_title_of_the_sliders_once():
-    parts = [HandoutPart.of_slide(titled("Reserve: Pipelining"), live("Reserve: Pipelining"))]
+    parts = [HandoutPart.of_slide(titled("Backup: Pipelining"), live("Backup: Pipelining"))]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=False)))
     assert html.count("Pipelining") == 1

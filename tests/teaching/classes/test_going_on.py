@@ -47,7 +47,7 @@ def test_each_step_of_an_isolated_follower_names_its_new_term(start):
     told = sentences(what_if(start, "partition S2"))
     for term, sentence in zip((2, 3), told, strict=True):
         assert sentence.startswith("S2")
-        assert f"for term {term}" in sentence
+        assert f" term {term}" in sentence
 
 
 @pytest.mark.parametrize("mishap", ["request", "response"])
@@ -174,8 +174,9 @@ def test_the_clock_confirms_the_end_on_live_slides(plan):
 def test_each_rejection_and_each_lower_next_index_is_a_step():
     start = f"{BOARD}; request x=1 to S1; request x=2 to S1; copy S1 -> S2 S3 S5"
     told = sentences(what_if(start, "crash S1; elect S2 with S3 S5", "skip_terms=off"))
-    deeds = [" ".join(sentence.split()[:2]) for sentence in told]
-    assert deeds == ["S4 was", "S4's log", "S4 was", "S4's log", "S4 appended"]
+    deeds = [*2 * ["it rejected S2's request", "S2 is retrying from entry"], "S4 appended"]
+    for deed, sentence in zip(deeds, told, strict=True):
+        assert deed in sentence
 
 
 STALE = "partition S1 S2; elect S3 with S4 S5; request x=2 to S1 wait; copy S1 -> S2"

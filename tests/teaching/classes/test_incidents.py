@@ -168,7 +168,7 @@ def check_requests(now: Moment) -> None:
             is_woken = isinstance(act, Wake) and not (act.waits and act.target is None)
             retries += record.has(client.RETRY) if record.part in senders else is_woken
         assert writes <= incident.title.count("write"), incident.title
-        assert retries <= incident.title.count("with"), incident.title
+        assert retries <= incident.title.count("retries"), incident.title
 
 
 def test_with_the_clock_the_client_of_a_story_does_not_retry_by_itself() -> None:

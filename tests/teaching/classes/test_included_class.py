@@ -35,7 +35,7 @@ def is_poll(slide):
 
 
 def is_reserve(slide):
-    return slide.title.startswith("Reserve")
+    return slide.title.startswith("Backup")
 
 
 def stops_of(*plans):
@@ -111,7 +111,7 @@ def test_each_slide_has_a_note():
 
 
 def test_a_restart_keeps_only_what_the_slide_puts_on_disk():
-    slide = prepared(titled("Reserve: What must be on disk"))
+    slide = prepared(titled("Backup: What must be on disk"))
     slide.restore(next(stop for stop in slide.stops if stop.name == "restart"))
     server = slide.session.moment.state.hosts[2].server
     kept = server.current_term, server.voted_for, server.log.last_index
@@ -146,7 +146,7 @@ def test_the_plan_names_each_stop_in_its_order(plan):
 
 
 def test_a_stop_has_the_heartbeats_that_its_sentence_names():
-    session = prepared(titled("A leader sends heartbeats")).session
+    session = prepared(titled("The leader sends heartbeats")).session
     assert len(session.moment.state.flights) == 4
 
 
@@ -154,14 +154,14 @@ def test_a_stop_has_the_heartbeats_that_its_sentence_names():
 def test_the_handout_has_the_sentences_in_place_of_the_lesson():
     parts = [
         HandoutPart.of_slide(slide, prepared(slide))
-        for slide in map(titled, ("Why servers must agree", "Reserve: The candidate asks again"))
+        for slide in map(titled, ("Why servers must agree", "Backup: The candidate tries again"))
     ]
     html = "".join(section.html for section in result_of(composing("A", parts, answers=True)))
     sheets, solutions = html.split("Solutions:")
     assert "seat 2 to Bob" in sheets
     assert "Now S5 times out" in sheets
     assert ("only for term 1" in sheets, "only for term 1" in solutions) == (False, True)
-    assert "You have heard nothing more" not in html
+    assert "heard from S1 since you voted" not in html
 
 
 @each_class

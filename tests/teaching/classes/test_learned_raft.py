@@ -25,7 +25,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(scope="module")
 def slides():
     slides = slides_of("third-class")
-    first = [slide.title for slide in slides].index("A read at a new leader")
+    first = [slide.title for slide in slides].index("Reading from a new leader")
     return [slide for slide in slides[first:] if slide.directives or slide.lesson]
 
 
@@ -84,7 +84,7 @@ def test_the_story_of_another_rule_uses_both_or_says_what_it_lacks(later):
 
 
 def test_an_earlier_slide_keeps_the_stored_story():
-    slide = titled("A repeated request")
+    slide = titled("A duplicate request")
     options, verdict = (
         prepared(slide).session.history.settings.options,
         stored_verdict(["no_log_check"]),

@@ -269,8 +269,8 @@ class TestRefusals:
             ("a.pdf", b"", "damaged"),
             ("a.pdf", b"%PDF-1.4\n1 0 obj", "damaged"),
             ("a.png", b"\x89PNG\r\n\x1a\n\0\0\0", "damaged"),
-            ("a.jpg", b"<svg/>", "not a PNG or JPEG"),
-            ("a.pptx", b"PK", "export the file as PDF"),
+            ("a.jpg", b"<svg/>", "isn't a PNG or JPEG"),
+            ("a.pptx", b"PK", "Export this one as a PDF"),
         ],
     )
     def test_an_unreadable_file(self, tmp_path: Path, name: str, data: bytes, cause: str) -> None:

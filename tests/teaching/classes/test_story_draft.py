@@ -206,8 +206,9 @@ def test_played_steps_that_return_before_a_vote_do_not_give_it_away():
     draft = with_vote(draft, max(filter(draft.decisions, draft.kept)))
     draft = stopping(draft, only_bookmarks=True)
     told = " ".join(step.sentence for step in draft.steps[: draft.asked])
-    told = told.replace("It is not committed yet.", "")
-    assert [word for word in ("commit", "repeat", "skip", "execute") if word in told] == []
+    told = told.replace("It isn't committed yet.", "")
+    spoilers = "commit", "repeat", "duplicate", "skip", "execute"
+    assert [word for word in spoilers if word in told] == []
 
 
 @pytest.mark.parametrize(
@@ -236,7 +237,7 @@ def test_a_vote_is_offered_at_the_step_that_tells_it():
 def test_nothing_before_a_vote_names_a_commit_or_the_outcome():
     draft = with_vote(result_of(story_of(played(FIGURE_8)).beginning_at(0)), PART_C)
     assert draft.slide.title == NEUTRAL_TITLE
-    of_any_restart = " It applies its entries again when it learns that they are committed."
+    of_any_restart = " It will apply its entries again once it learns they're committed."
     sentences = (step.sentence.removesuffix(of_any_restart) for step in draft.steps[:PART_C])
     assert all(sentence and "commit" not in sentence for sentence in sentences)
 

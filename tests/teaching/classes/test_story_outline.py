@@ -21,7 +21,7 @@ def failed_elections():
 def test_a_partition_is_told_from_its_beginning_to_its_outcome(seed):
     assert re.search(
         "is partitioned.*won term.*Ann asked S1.*A commit needs 3.*Bob asked.*committed Bob's"
-        ".*Bob got the ticket.*no longer partitioned.*deleted Ann's.*Ann still has no result",
+        ".*Bob got a ticket.*partition has healed.*deleted Ann's.*Ann is still waiting",
         kept_text(story_of(partition_story(1, seed))),
     )
 
@@ -31,7 +31,7 @@ def test_a_story_with_too_many_steps_keeps_its_beginning(failed_elections):
 
 
 def test_only_the_first_failed_election_is_proposed(failed_elections):
-    assert kept_text(failed_elections).count("no heartbeat in time") == 1
+    assert kept_text(failed_elections).count("didn't get a heartbeat in time") == 1
 
 
 def test_a_request_that_reaches_no_log_shows_its_obstacle(failed_elections):

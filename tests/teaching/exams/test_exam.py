@@ -153,7 +153,9 @@ def test_each_question_on_reads_has_a_fresh_response_without_a_majority() -> Non
 @pytest.mark.slow
 def test_the_key_does_not_call_two_of_four_servers_a_majority() -> None:
     parts = zip(RECIPES["leader-commit"], part_of_each_recipe("leader-commit"), strict=True)
-    assert all("2 < 3" in part.reason for recipe, part in parts if recipe.case is TOO_FEW_COPIES)
+    reasons = [part.reason for recipe, part in parts if recipe.case is TOO_FEW_COPIES]
+    assert any("2 of 4 servers" in reason for reason in reasons)
+    assert all("not a majority" in reason for reason in reasons)
 
 
 def part_of_each_recipe(topic: str) -> list[ExamPart]:
@@ -202,6 +204,7 @@ def test_the_two_terms_of_a_snapshot_s_message_do_not_tell_the_answer() -> None:
 def test_the_key_counts_both_majorities_exactly_if_they_were_reached() -> None:
     for part in part_of_each_recipe("members"):
         counts = re.findall(r"(\d) of (\d)", part.reason)[:2]
+        assert len(counts) == 2, part
         has_acted = part.answer > int(dict(part.given.state).get("commitIndex", 0))
         assert all(2 * int(count) > int(size) for count, size in counts) == has_acted, part
 

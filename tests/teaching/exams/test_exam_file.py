@@ -42,13 +42,13 @@ def test_the_order_of_the_keys_does_not_matter(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("old", "new", "cause"),
     [
-        ("raftviz exam", "raftviz homework", "not a saved exam"),
+        ("raftviz exam", "raftviz homework", "isn't a saved exam"),
         ('"version": 1', '"version": 2', "newer version"),
         ('"version": 1', '"version": "1"', "damaged"),
         ('"questions": [', '"questions": [], "other": [', "damaged"),
         ('"questions": [', '"questions": ', "damaged"),
         ('"topics": [', '"other": ' + "[" * 100_000, "damaged"),
-        ('"topics": [', '"topics": ["cooking", ', "no topic “cooking”"),
+        ('"topics": [', '"topics": ["cooking", ', "unknown topic “cooking”"),
         ('"topic": "', '"topic": "x', "unknown topic"),
         ('"log": [', '"log": [1, 1, 1, 1, 1, 1, 1, 1, ', "damaged"),
         ('"reason": "', '"reason": "' + "long " * 1000, "damaged"),
@@ -59,7 +59,7 @@ def test_the_order_of_the_keys_does_not_matter(tmp_path: Path) -> None:
 def test_a_damaged_file_gets_its_cause(old: str, new: str, cause: str, tmp_path: Path) -> None:
     path = tmp_path / "a.raftviz-exam"
     path.write_text(STORED.read_text(encoding="utf-8").replace(old, new, 1), encoding="utf-8")
-    with pytest.raises(ScriptError, match=f"a.raftviz-exam cannot be opened: .*{cause}"):
+    with pytest.raises(ScriptError, match=f"can't open .*a.raftviz-exam: .*{cause}"):
         read_exam(path)
 
 

@@ -85,7 +85,7 @@ def test_a_stored_answer_can_name_the_configuration_that_follows_a_commit() -> N
 
 
 def test_a_test_does_not_call_joint_consensus_a_reduced_cluster() -> None:
-    assert "reduced" not in round_step(draw_round("members", 1))
+    assert "shrunk" not in round_step(draw_round("members", 1))
 
 
 def test_a_wrongly_skipped_entry_is_marked() -> None:
@@ -121,4 +121,4 @@ def test_the_read_of_a_new_leader_waits_for_an_entry_of_its_term() -> None:
 def test_the_read_index_has_one_meaning_for_old_and_new_leaders() -> None:
     decisions = (situation_with(case).decision for case in (d.READ_CONFIRMED, d.READ_BEHIND))
     facts = (" ".join(map(str, unseen_facts(decision, 3))) for decision in decisions)
-    assert len({re.search(r"read index \d+(.*?)\.", text)[1] for text in facts}) == 1
+    assert len({re.search(r"read index is \d+(.*?)\.", text)[1] for text in facts}) == 1

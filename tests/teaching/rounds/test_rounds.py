@@ -110,7 +110,7 @@ def test_a_candidate_knows_which_servers_have_refused() -> None:
 
 def test_a_candidate_knows_that_its_cluster_has_shrunk() -> None:
     decision = RoundSituation(recipes.RECIPES["majority"][1], Random(1), 5).decision
-    assert "consists only of" in str(decision_text.known_facts(decision, 5)[1])
+    assert "cluster is now just" in str(decision_text.known_facts(decision, 5)[1])
 
 
 @pytest.mark.parametrize("servers", [0, 5], ids=["practice", "tests"])

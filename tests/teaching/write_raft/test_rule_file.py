@@ -25,7 +25,7 @@ FILE = "my_raft.py"
         ("x = 1\nreturn 2", 2, "return"),
         ("x = " + "(" * 500 + "1" + ")" * 500, 1, NESTED_TOO_DEEPLY),
         ("x = " + "-" * 100_000 + "1", 1, NESTED_TOO_DEEPLY),
-        ("x = 1\0", 1, "zero byte"),
+        ("x = 1\0", 1, "null byte"),
         ("def may_vote(v, c):\n    retrun True", 2, UNKNOWN_REASON),
     ],
     ids=["colon", "indentation", "return", "parentheses", "signs", "zero byte", "spelling"],
@@ -104,5 +104,5 @@ def test_a_file_that_is_too_large_is_reported(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", ["missing.py", ".", "zero\0byte.py"])
 def test_a_path_that_is_not_a_file_is_reported(tmp_path: Path, name: str) -> None:
-    with pytest.raises(RuleFileError, match="cannot be read"):
+    with pytest.raises(RuleFileError, match="can't read"):
         read_rules(tmp_path / name)

@@ -425,7 +425,9 @@ def lack_tickets(run, passengers):
     return all(client_waits(run, name) or not run.confirmers(name) for name in each)
 
 
-@says("<words> (?:doesn't have a ticket|don't have tickets) because <server> (?:isn't|aren't) the leader")
+@says(
+    "<words> (?:doesn't have a ticket|don't have tickets) because <server> (?:isn't|aren't) the leader"
+)
 def asked_no_leader(run, passengers, server):
     host = run.world.hosts[server]
     is_leader = host.is_up and isinstance(host.server.role, Leader)
@@ -553,9 +555,7 @@ def fits_snapshot(run):
     return not {*run.servers[run.me].log} & {*run.decision.server.log}
 
 
-COST = (
-    " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|until an unnecessary disk write finishes)"
-)
+COST = " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|until an unnecessary disk write finishes)"
 IN_TIME = " (?:after .*|soon after you decide|right away)"
 
 
@@ -679,7 +679,9 @@ def is_from_previous_term(run, index, term, own_term):
     return copies >= run.majority and term + 1 == own_term == run.decision.server.current_term
 
 
-@says("Your last entry is from the leader's term [(]<number>[)], so the leader has all your entries .*")
+@says(
+    "Your last entry is from the leader's term [(]<number>[)], so the leader has all your entries .*"
+)
 def ends_in_leaders_term(run, term):
     return run.changes(run.me)[0][1].log.last_term == term == run.decision.flight.message.term
 

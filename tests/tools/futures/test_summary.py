@@ -105,4 +105,4 @@ def test_the_interval_ends_exactly_at_certainty():
 def test_an_interval_is_rounded_outwards_and_has_a_decimal_place_if_it_is_narrow(
     count, total, percents
 ):
-    assert Share(count, total).interval_words.split()[0] == percents
+    assert Share(count, total).interval_words.split()[0] == f"{percents}%"

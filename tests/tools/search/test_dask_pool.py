@@ -200,7 +200,7 @@ def test_a_scheduler_that_stops_during_the_search_is_reported() -> None:
         )
         while next(search).runs < 32:
             pass
-    with pytest.raises(WorkerPoolError, match=r"is lost.* [0-9]+ runs"):
+    with pytest.raises(WorkerPoolError, match=r"lost the connection.* [0-9]+ runs"):
         run_to_end(search)
 
 
@@ -221,7 +221,7 @@ def test_an_unreachable_scheduler_is_reported(monkeypatch: pytest.MonkeyPatch) -
         arguments = ["search", "--variant", "none", "--scheduler", address]
         result = CliRunner().invoke(cli.main, arguments)
     assert result.exit_code == 2
-    assert f"cannot connect to a Dask scheduler at {address}" in result.output
+    assert f"can't connect to a Dask scheduler at {address}" in result.output
 
 
 @pytest.mark.slow

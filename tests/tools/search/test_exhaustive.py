@@ -143,7 +143,7 @@ def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_rea
     assert not finding.found
     assert finding.says.startswith(f"{NONE_EXISTS}: 2 servers, 3 terms, 1 command, 1 crash.")
     assert " 2,111 " in finding.says
-    met, missed = finding.says.split("Situations that were never reached: ")
+    met, missed = finding.says.split("Situations the search never reached: ")
     assert missed == f"{CoverageGoal.TWO_LEADERS}; {CoverageGoal.TRUNCATED}."
     assert all(what in met for what in CoverageGoal if what not in missed)
 
@@ -151,7 +151,7 @@ def test_a_search_without_violation_reports_its_bounds_and_the_situations_it_rea
 @pytest.mark.slow
 def test_a_search_with_three_servers_reaches_two_leaders_at_the_same_time() -> None:
     finding = finding_of(search_exhaustively(SearchGoal.of(NO_VARIANT), Bounds(3, 2, 0, 0)))
-    met, _ = finding.says.split("Situations that were never reached: ")
+    met, _ = finding.says.split("Situations the search never reached: ")
     assert CoverageGoal.TWO_LEADERS in met
 
 
@@ -344,7 +344,7 @@ def test_bounds_that_the_text_does_not_name_keep_their_values() -> None:
 @pytest.mark.parametrize(
     ("name", "why"),
     [
-        ("compact_uncommitted", "it does not simulate snapshots"),
+        ("compact_uncommitted", "doesn't simulate snapshots"),
         ("last_index_off_by_one", "can't check “Liveness"),
     ],
 )

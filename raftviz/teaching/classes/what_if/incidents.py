@@ -382,6 +382,6 @@ INCIDENTS = (
     ),
     Incident("a client retries a write with a new leader", _retry_at_new_leader),
     Incident("the old leader misses a write and then gets a read", _read_at_old_leader),
-    Incident("an old copy of an entry arrives after the next write", _late_entries),
-    Incident("an old snapshot arrives after the next write", _late_snapshot),
+    Incident("a copy of one write arrives after the next write", _late_entries),
+    Incident("a snapshot of one write arrives after the next write", _late_snapshot),
 )

@@ -44,13 +44,13 @@ LIKELY = {
 def test_a_problem_of_the_leader_is_the_likely_cause(tmp_path, problems):
     report = etcd(tmp_path, *ELECTIONS, *problems)
     (outage,) = [statement for statement in report.headlines() if "term 6." in statement.text]
-    assert "Likely" in cause(report)
-    assert "Likely" in outage.text
+    assert "Likely cause" in cause(report)
+    assert "Likely cause" in outage.text
 
 
 @pytest.mark.parametrize("problem", [write(21, "C", 3), heartbeat(19, "20ms")])
 def test_a_stall_of_a_follower_or_a_brief_one_is_only_possible(tmp_path, problem):
-    assert "Possible" in cause(etcd(tmp_path, *ELECTIONS, problem))
+    assert POSSIBLE in cause(etcd(tmp_path, *ELECTIONS, problem))
 
 
 @pytest.mark.parametrize("problem", [write(5, "A", 2), write(50, "A", 9), closed(18, "B", "C")])
@@ -75,4 +75,4 @@ def test_a_write_of_an_unknown_server_is_a_possible_cause_without_a_name(tmp_pat
         at(75, "sync duration of 1m, expected less than 1s", "wal"),
     )
     began = LogReport(account_of(tmp_path, "etcd", *lines)).sentences()[0]
-    assert f"{POSSIBLE}a write to the disk of a server" in began.text
+    assert f"{POSSIBLE}a disk write on a server" in began.text

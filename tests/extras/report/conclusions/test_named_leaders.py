@@ -42,7 +42,7 @@ def shown_roles(found):
 def test_the_writer_can_be_the_leader_that_it_names(read, line):
     text = "\n".join(read(line).as_text())
     assert "the two may be the same server" in text
-    assert "followed" not in text
+    assert "was following" not in text
 
 
 @pytest.mark.parametrize("line", OF_ANY_SERVER)

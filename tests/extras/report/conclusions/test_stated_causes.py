@@ -17,10 +17,10 @@ def test_the_report_says_how_long_a_server_has_not_responded(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("day", "since"), [("2026/01/06 ", "Jan 04 09:49:54"), ("", "48 h 11 min before 10:00:00")]
+    ("day", "since"), [("2026/01/06 ", "at Jan 04 09:49:54"), ("", "48 h 11 min before 10:00:00")]
 )
 def test_the_advice_begins_before_the_last_response(tmp_path, day, since):
-    assert f"b:8300, starting at {since}" in report(tmp_path, day + SILENT)
+    assert f"b:8300, starting {since}" in report(tmp_path, day + SILENT)
 
 
 def test_a_time_of_syslog_without_a_host_hides_no_time(tmp_path):

@@ -97,7 +97,7 @@ def test_the_first_time_and_the_advice_name_the_zone(report):
     )
     text = report("etcd", line)
     assert "since 10:00:09.000 UTC" in text
-    assert ", get their logs, starting at 10:00:04 UTC" in text
+    assert "get their logs, starting at 10:00:04 UTC" in text
 
 
 WAITING = "[WRN] JetStream has not established contact with a meta leader"

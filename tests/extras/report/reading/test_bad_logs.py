@@ -60,7 +60,7 @@ def test_a_damaged_compressed_file(tmp_path: Path) -> None:
 
 
 def test_a_missing_file(tmp_path: Path) -> None:
-    assert "cannot be read" in fault(tmp_path / "n1.log")
+    assert "can't read" in fault(tmp_path / "n1.log")
 
 
 def test_an_expression_that_needs_years(tmp_path: Path) -> None:
@@ -78,7 +78,7 @@ def test_an_expression_that_needs_years(tmp_path: Path) -> None:
         (f"titel = 'x'\n{LINE}", 1, "unknown key “titel”"),
         (f"unit = 'min'\n{LINE}", 1, "unknown unit “min”"),
         (LINE.replace("server", "sever"), 2, "unknown group “sever”"),
-        (LINE.replace("(?P", "((?P"), 2, "is not valid"),
+        (LINE.replace("(?P", "((?P"), 2, "invalid expression"),
         (f"time = '(\\d+)'\n{LINE}", 1, "needs a “(?P<time>…)” group"),
     ],
 )

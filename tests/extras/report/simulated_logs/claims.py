@@ -68,9 +68,7 @@ CLAIMS = {
         "unreachable"
     ),
     rf"The disk on (?P<names>{_NAME}) was slow": _had("slow_disk"),
-    rf"(?:Likely|Possible) cause: a disk write on (?P<names>{_NAME}) started": _had(
-        "slow_disk"
-    ),
+    rf"(?:Likely|Possible) cause: a disk write on (?P<names>{_NAME}) started": _had("slow_disk"),
     rf"(?P<names>{_NAME}) (?:lost|is missing) data": _had("lost_data"),
 }
 """Expressions, each with the function that says whether the claim is true for one of the named servers."""

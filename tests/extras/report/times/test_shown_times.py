@@ -34,7 +34,7 @@ def report_of(folder: Path, *times: str) -> LogReport:
 )
 def test_a_time_has_the_digits_of_its_line(tmp_path: Path, time: str, shown: str) -> None:
     found = report_of(tmp_path, "2026/03/04 10:00:01.700", f"2026/03/04 {time}")
-    assert f" {shown}," in found.headlines()[0].text
+    assert found.headlines()[0].text.endswith(f" since {shown}.")
     assert found.as_json()["state"]["since"] == f"2026-03-04T{shown}"
 
 
