@@ -65,7 +65,9 @@ def test_a_candidate_that_has_just_given_up_can_have_a_leader(account):
 
 def test_two_named_servers_are_not_the_whole_cluster(report):
     vote = "a1 [logterm: 4, index: 9] sent MsgVote request to b2 at term 5"
-    assert "the cluster has no leader" not in report(at(1, "a1 became candidate at term 5"), at(1, vote))
+    assert "the cluster has no leader" not in report(
+        at(1, "a1 became candidate at term 5"), at(1, vote)
+    )
 
 
 @pytest.mark.parametrize(("between", "kind"), [("", "crashed"), ("...", "ended")])

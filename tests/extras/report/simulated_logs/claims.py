@@ -59,7 +59,9 @@ CLAIMS = {
     re.escape(NO_LEADER_YET): _had_no_leader_yet,
     rf"(?P<names>{_NAME})(?: crashed or was|, had crashed or been) killed": _had("crashed"),
     rf"these requests, so (?P<names>{_NAMES}) must have been leader": _led,
-    rf"(?P<names>{_NAME}),? (?:was shut|started shutting) down": _had("stopped"),
+    rf"(?<![\w.:-])(?!server )(?P<names>{_NAME}),? (?:was shut|started shutting) down": _had(
+        "stopped"
+    ),
     rf"\b(?!leader |it )(?P<names>{_NAME}),? was removed": _had("removed"),
     rf"(?P<names>{_NAME}), stepped down because it couldn't reach a majority": _had(
         "lost majority"

@@ -84,7 +84,7 @@ def test_the_story_of_a_bug_does_not_count_if_another_change_prevents_its_harm()
 
 def test_a_bug_that_is_unsafe_only_under_a_condition_says_so() -> None:
     assert verdict_on("even_majority").headline.startswith(
-        "Safe with fixed membership. Unsafe if the membership"
+        "Safe with fixed membership. Unsafe if the members change"
     )
 
 
