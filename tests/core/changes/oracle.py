@@ -29,7 +29,7 @@ PREDICATES = {
     "stop asking": r"stopped asking",
     "election": r"start(?:ed|s)? (?:an )?election|tried again(?: in term|$)",
     "give up": r"gave up its election|stopped being (?:a )?candidate",
-    "win": r"(?:won|wins?|became the leader|stay\w* leader)\b[a-z ,]*? term (\d+)",
+    "win": r"(?:won|wins?|became the leader|stay\w* leader)\b(?:[a-z ,]|S\d+'s)*? term \(?(\d+)",
     "step down": r"step(?:ped|s)? down|became a follower",
     "term": r"(?:moved|went back) to term (\d+)",
     "vote": r"(?:also )?vote[ds]? for S(\d+)",

@@ -85,6 +85,7 @@ ONLY_WITH_BUGS = {
 
 SIDE_EFFECTS = {
     **dict.fromkeys(("win", "commit"), ("append",)),
+    **dict.fromkeys(("step down", "give up", "stop asking"), ("append", "snapshot")),
     "deletion": ("append", "give up", "stop asking"),
     **dict.fromkeys(
         ("vote", "refusal", "rejection", "append", "snapshot"), ("give up", "stop asking")
@@ -123,11 +124,12 @@ def untold_by_wave(facts, claims, phrase):
             kinds = "commit", "known commit"
             told |= {(server, kind, index) for kind in kinds for index in range(value + 1)}
             told |= {fact for fact in facts if fact[:2] == (server, "commit index")}
-    if "canceled the membership change" in str(phrase):
+    if re.search("canceled the membership change|started promoting", str(phrase)):
         told |= {
             fact for fact in facts if fact[1] == "append" and fact[0] in phrase.items[0].servers
         }
-    if claims:  # Beside any other change, a new term and a rising commit index are routine.
+    # Beside any other news, a new term and a rising commit index are routine.
+    if claims or "didn't install the snapshot" in str(phrase):
         told |= {fact for fact in facts if fact[1] in ("term", "known commit")}
         told |= {
             (server, "commit index", at) for server, kind, at in facts if kind == "known commit"
@@ -190,7 +192,7 @@ def move_faults(moves):
 def test_each_change_is_told_in_its_step_and_each_told_change_happened(seeds):
     seen = set()
     assert not [fault for seed in seeds for fault in wave_faults(random_steps(seed), seen)]
-    assert seen - {"term"} == {*oracle.PREDICATES, "saved"} - ONLY_WITH_BUGS.keys()
+    assert seen | {"term"} == {*oracle.PREDICATES, "saved"} - ONLY_WITH_BUGS.keys()
 
 
 def test_the_oracle_recognizes_a_new_term_which_captions_seldom_tell():
