@@ -43,7 +43,7 @@ def test_an_idea_that_fails_passes_the_check(preparation: str) -> None:
         ("  crash S3", "", "nothing happens"),
         ("crash S3", "restart S3", "no effect"),
         ("run 100ms", "run 3000s", "more than"),
-        ("A majority", "A majority `believes: all`", "is correct"),
+        ("A majority", "A majority `believes: all`", "is the correct answer"),
     ],
 )
 def test_the_check_reports_an_idea_that_shows_no_failure(old: str, new: str, words: str) -> None:
