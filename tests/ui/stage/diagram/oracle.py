@@ -19,7 +19,7 @@ from tests.ui.stage.diagram.sheets import labels_of
 
 _NUMBER = r"(\d+ old and )?\d+( (new )?[a-z-]+)?"
 _NAMES = r"(pre-votes: |confirmations: )?(old )?S\d+((,| \+ new) S\d+)*"
-_COUNT = rf"({_NUMBER}|{_NAMES})( of \d+( members?)?)?"
+_COUNT = rf"({_NUMBER}( of \d+| from \d+ members?)?|{_NAMES}( \(out of \d+ members?\))?)"
 
 
 def check_sheet(sheet):
@@ -172,7 +172,10 @@ def _facts(record):
         "COPY": ("appends", gains),
         "DELETION": (r"deletes|replaces #\d+", loses),
         "LOST_ENTRIES": ("loses entries", loses),
-        "COMMIT": (rf"commits( [^:]+)?(: {_COUNT})?( \(.+ with it\))?", commits and (led or leads)),
+        "COMMIT": (
+            rf"commits( [^:]+)?(: {_COUNT})?( \(along with .+\))?",
+            commits and (led or leads),
+        ),
         "KNOWN_COMMIT": (f"marks (#{new.commit_index}|[^#].*) committed", commits),
         "SNAPSHOT": ("snapshot", compacts),
         "INSTALL": ("installs", compacts and receives),
@@ -188,16 +191,16 @@ def _facts(record):
         "same term": ("keeps its term|no election", term == old.current_term),
         "still leads": ("stays leader", led and leads),
         "no win": ("doesn't win", led or not leads),
-        "doesn't commit": (f"no commit|{_COUNT}|but old term", not commits),
+        "no commit": (f"doesn't commit|{_COUNT}|but earlier term", not commits),
         "read": (f"{_COUNT}|has a lease|reads locally", led and record.flights),
-        "transfer": ("hands over|handover fails", led),
+        "transfer": ("starts transfer|transfer fails", led),
         "redirect": ("not the leader", not leads),
         "hint": ("|".join(f"redirects to S{it}" for it in hints), hints),
         "no answer": ("doesn't respond yet", all(it.target > 0 for it in record.flights)),
         "DISK_REPLACED": ("loses its disk", before.disk != after.disk),
         "damage": ("disk damaged", after.disk.bad_bits),
         "SHUTDOWN": ("shuts down", not after.is_up),
-        "unchecked": ("(begins in my snapshot: )?no check", receives),
+        "unchecked": ("starts inside my snapshot|(so )?not checked", receives),
         "no deletion": ("deletes nothing", not loses),
     }
 
@@ -213,13 +216,13 @@ def _is_true_value(words, record):
     if found := re.fullmatch(r"(seat \d+|[a-z]): (\w+)", words):
         return str(server.replica.values.get(found[1], "empty")) == found[2]
     return words in (
-        f"has term {server.current_term}",
-        f"#{log.last_index} has term {log.last_term}",
+        f"is in term {server.current_term}",
+        f"#{log.last_index} is from term {log.last_term}",
         *(f"session {it.command.session}" for it in [*log][-1:] if it.command),
         f"compacted up to #{log.snapshot_index}",
-        f"commit index falls to {server.commit_index}"
+        f"commit index drops to {server.commit_index}"
         if server.commit_index < record.before.server.commit_index
-        else "commit index does not fall",
+        else "commit index doesn't drop",
         f"applied up to #{server.last_applied}",
         ("doesn't save", "starts saving", f"saves in {started} parts")[min(started, 2)],
         *(["saves first" if writes[-1].messages else "sends first"] if started else []),
@@ -240,7 +243,7 @@ def _names_action(words, record):
         "variant-off": "rules change",
     }
     if event.act.word == "wake" and isinstance(event.act.target, int):
-        names["wake"] = f"{words.partition(' asks')[0]} asks again at S{event.act.target}"
+        names["wake"] = f"{words.partition(' retries')[0]} retries with S{event.act.target}"
     if event.act.word in names:
         return words == names[event.act.word]
     if event.act.word in ("crash", "restart", "pause", "resume"):
@@ -310,7 +313,7 @@ def _check_words(mark, record):
         assert kind.name not in facts or facts[kind.name][1], mark
     if any(sign.form == "no" for sign in mark.signs):
         return  # Its words are the recorded reason, which the tests of messages check.
-    for words in filter(None, re.split(r", (?!S\d)", mark.words.partition(", with ")[0])):
+    for words in filter(None, re.split(r", (?!S\d)", mark.words.partition(", including ")[0])):
         assert _is_true_value(words, record) or any(
             is_true and re.fullmatch(pattern, words) for pattern, is_true in facts.values()
         ), mark
@@ -435,7 +438,7 @@ def check_earlier_responses(sheet, places):
     """Check that a response that arrived before the diagram has a stub with its name, and no line from its lane."""
     diagram, font = places.diagram, sheet.sizes.font
     assert all(link.arrival[0] >= diagram.since for link in places.links), "an arrow is drawn twice"
-    labels = [it for it in labels_of(sheet) if it.text.endswith(" answered earlier")]
+    labels = [it for it in labels_of(sheet) if it.text.endswith(" responded earlier")]
     for placed in places.marks:
         mark, stub = placed.mark, places.stubs.get(placed.mark.spot)
         earlier = {lane for at, lane in mark.counted if at < diagram.since and lane in places.ys}

@@ -11,7 +11,7 @@ from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.stage.diagram.events.model import TILE_FORMS
 
-_NAMES = r"((?:old )?S\d+(?:(?:,| \+ new) S\d+)*)(?: of (\d+) member)?"
+_NAMES = r"((?:old )?S\d+(?:(?:,| \+ new) S\d+)*)(?: \(out of (\d+) member)?"
 
 _RESULTS = {
     "vote": "wins[^:]*",
@@ -99,7 +99,7 @@ class DiagramReader:
                 server.role, server.committed = "", 0
             elif sign.form == "term" or (sign.form == "yes" and sign.term):
                 server.term = sign.term
-        if "confirmation" in mark.words and "needs" not in mark.words:
+        if "confirm" in mark.words and "needs" not in mark.words:
             self._confirm(mark, server)
         self._check_senders(mark)
         self._learn_commit(mark, server)
@@ -221,7 +221,7 @@ class DiagramReader:
         seen = len({mark.lane, *(others & senders)})
         if joint := re.search(rf"(\d+) old and (\d+) new {noun}", mark.words):
             return seen >= max(map(int, joint.groups()))
-        said = re.search(rf"(\d+) {noun}\w*(?: of (\d+))?", mark.words)
+        said = re.search(rf"(\d+) {noun}\w*(?: from (\d+))?", mark.words)
         said = said or re.search(r"(\d+) of (\d+)", mark.words)
         if noun == "cop" and not said:  # The thick arrows are the count.
             return seen > len(self.servers) / 2
@@ -237,9 +237,11 @@ class DiagramReader:
         is_after_pre_votes = server.role == "pre-candidate" or "pre-vote" in mark.words
         if is_after_pre_votes and not (is_told or "failed" in mark.words):
             willing = {
-                it.lane for it in self._answers(mark, -inf, sign.term) if "would" in it.texts("yes")
+                it.lane
+                for it in self._answers(mark, -inf, sign.term)
+                if "would vote" in it.texts("yes")
             }
-            willing |= self._agreed_before_start(mark, "would vote", "would")
+            willing |= self._agreed_before_start(mark, "would vote for", "would")
             require(
                 self._is_majority(mark, "pre-vote", willing), "an election lacks pre-votes", mark
             )
@@ -259,7 +261,7 @@ class DiagramReader:
                 if "yes" in it.texts("yes")
             }
             if server.role_since == -inf:
-                voters |= self._agreed_before_start(mark, "voted", "yes")
+                voters |= self._agreed_before_start(mark, "voted for", "yes")
             require(self._is_majority(mark, "vote", voters), "a win lacks votes", mark)
             self.checked["win"] += 1
         server.role, server.role_since, server.term = "leader", mark.box.x, sign.term
@@ -278,7 +280,7 @@ class DiagramReader:
     def _commit(self, _sign, mark, server):
         require(server.role == "leader", "a server commits without leading", mark)
         named = re.search(
-            r"commits (?:[^:,]+ (?:with|&) )?([^:]+?)(?::|, | \((?!S\d)|$)", mark.words
+            r"commits (?:[^:,]+ (?:via|&) )?([^:]+?)(?::|, | \((?!S\d)|$)", mark.words
         )
         meant = (
             [
@@ -317,7 +319,7 @@ class DiagramReader:
             require(self._is_read_checked(mark, server), "a read lacks its check", mark)
             self.checked["read"] += 1
             return
-        is_repeated = any("again" in text for text in mark.texts("request"))
+        is_repeated = any("retry" in text for text in mark.texts("request"))
         if named := re.fullmatch(r"ok: (.{1,9})|(\w+): seat \d+", ticket):
             text = named[1] or named[2]
             own = [at for at, entry in server.log.items() if entry.text == text]

@@ -54,7 +54,7 @@ def test_each_kind_of_action_has_a_name_or_draws_its_own_messages():
     [
         ("timeout S2", "forced timeout"),
         ("latency 10ms..20ms", "set the latency to 10–20 ms"),
-        ("request book Bob to S3 from C1 wait; wake C1 to S2", "Bob asks again at S2"),
+        ("request book Bob to S3 from C1 wait; wake C1 to S2", "Bob retries with S2"),
         ("fill-disk S3", "fill S3's disk"),
         (f"{_HEARTBEAT}; drop Heartbeat S1 -> S2", "dropped"),
         (f"{_HEARTBEAT}; hold Heartbeat S1 -> S2", "hold message S1 → S2"),
@@ -146,4 +146,4 @@ def test_a_response_in_flight_ends_far_from_a_commit_that_has_not_counted_it():
 
 
 def test_the_key_does_not_say_that_an_open_entry_is_uncommitted():
-    assert "not yet known" in [label.text for label in labels_of(_sheet(_draft("run 1ms")))]
+    assert "not marked yet" in [label.text for label in labels_of(_sheet(_draft("run 1ms")))]

@@ -93,7 +93,7 @@ def test_the_bars_are_the_requests_of_the_simulator_in_their_order(seed, width):
 
 def test_the_random_sales_have_reads_and_repeats():
     bars = [it.bar for seed in range(8) for it in sale(seed, WHOLE_WIDTH).bars]
-    assert {"get", "again"} <= {it.note.text for bar in bars for it in bar.attempts}
+    assert {"get", "retry"} <= {it.note.text for bar in bars for it in bar.attempts}
 
 
 def test_the_check_finds_a_missing_bar():

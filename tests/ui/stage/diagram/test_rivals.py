@@ -139,7 +139,8 @@ def test_the_timeout_of_a_rival_stands_for_its_requests_without_arrows():
 def test_a_lesson_can_quote_an_answer_as_earlier_releases_drew_it():
     places = places_after(f"{THREE}; run 25ms")
     _, refusal = (it.mark for it in places.marks if it.mark.lane == 2)
-    assert "no: voted S1" in meanings_of(refusal, places.diagram.scope.end)
+    meanings = {*meanings_of(refusal, places.diagram.scope.end)}
+    assert meanings & {*read_quote("text", "no: voted S1").wordings}
     assert answers(places, 2)[0] in read_quote("text", "yes S1").wordings
 
 

@@ -50,14 +50,17 @@ SECRETS = {
         r"votes for|voted|its vote|\d votes?|wins.*: |pre-votes: ",
     ),
     "commits": (NO_SECRETS.without({"commits", "commit_index"}), r"commit|\d cop"),
-    "other servers": (NO_SECRETS.without({"other_servers"}), r"^S[2-9]|(with|for) S[2-9]|copies"),
+    "other servers": (
+        NO_SECRETS.without({"other_servers"}),
+        r"^S[2-9]|(including|for) S[2-9]|copies",
+    ),
     "disks": (
         Secrecy(details=USUAL_DETAILS - {"disks"}, withheld=frozenset({"disks"})),
         r"saved|writes",
     ),
     "logs": (Secrecy(hides_cards=True), r"^copy|^#\d|^no-op|deletes|appends|entries"),
     "results": (Secrecy(hides_clients=True, hides_responses=True), r"ok: |: ok|results|^read \w+:"),
-    "explanations": (NO_SECRETS.before_answer, r"ignored|no commit|but old term|needs"),
+    "explanations": (NO_SECRETS.before_answer, r"ignored|doesn't commit|but earlier term|needs"),
     "question": (
         OPEN_QUESTION,
         r"commit|ignored|deletes| sent|disk|^term(?!( \d+)?$)|^no, t|needs",

@@ -113,7 +113,7 @@ def test_a_skipped_tile_keeps_its_term_and_widens_no_column(servers):
     assert grid_for(table, ROOM) == grid_for(plain, ROOM)
     tiles = shown(table, TileLook)
     texts = [(it.entry, {*fixed_texts(it.look, *it.box[2:])}) for it in tiles]
-    assert [entry.index for entry, it in texts if "t1 ↺" in it or it >= {"t1", "repeat"}] == [
+    assert [entry.index for entry, it in texts if "t1 ↺" in it or it >= {"t1", "duplicate"}] == [
         2,
         4,
         5,
@@ -144,7 +144,11 @@ def test_a_narrow_snapshot_marks_the_values_that_it_leaves_out():
 
 
 def test_a_snapshot_without_room_keeps_its_last_index_and_term():
-    assert fixed_texts(SnapshotLook(4, 2, 12), 46, 40) == ["snap.", "#4, t2"]
+    assert fixed_texts(SnapshotLook(4, 2, 12), 46, 40) == ["#4, t2"]
+
+
+def test_a_narrow_snapshot_has_its_title_above_its_last_index_and_term():
+    assert fixed_texts(SnapshotLook(4, 2, 12), 70, 40) == ["snapshot", "up to #4, t2"]
 
 
 def test_a_thin_deleted_tile_shows_only_its_term():

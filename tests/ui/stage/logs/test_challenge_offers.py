@@ -64,7 +64,7 @@ def test_a_candidate_can_ask_after_its_rival_has_won(person):
 @pytest.mark.long
 def test_an_outdated_leader_can_copy(person):
     elections = Elect(1), ReachVoters(1, (2,)), Elect(2), ReachVoters(2, (3,))
-    bookings = "Ann books at S1", "Bob books at S2", "S2 copies Bob's booking to S3"
+    bookings = "Ann books with S1", "Bob books with S2", "S2 copies Bob's booking to S3"
     play(person, "any-leader-will-do", *elections, *bookings)
     assert "S1 copies Ann's booking to S3" in shown(person)
 
@@ -72,13 +72,13 @@ def test_an_outdated_leader_can_copy(person):
 @pytest.mark.long
 def test_a_click_on_the_plus_books_while_the_election_still_plays(person):
     play(person, "a-majority-is-enough", Elect(1))
-    thing(person, "The vote request of S1 reaches S2 and S3").press()
+    thing(person, "S1's vote request reaches S2 and S3").press()
     for _ in range(200):
-        if "Ann books at S1" in shown(person):
+        if "Ann books with S1" in shown(person):
             break
         person.wait(0.1, frames=1)
     assert not rests(person.session.moment)
-    plus = middle(thing(person, "Ann books at S1").box)
+    plus = middle(thing(person, "Ann books with S1").box)
     QTest.mouseClick(person.window.logs.viewport(), LEFT, pos=plus)
     person.window.controller.finish_move()
     assert person.state.hosts[1].server.log.last_index == 1
@@ -96,7 +96,7 @@ def test_each_leader_has_a_button_for_a_read(person):
 @pytest.mark.long
 @pytest.mark.parametrize("leader", [1, 2])
 def test_the_leader_whose_button_is_clicked_changes_the_members(person, leader):
-    play(person, "the-bug-of-2015", Elect(2, (3, 4)), f"Let S{leader} change the members…")
+    play(person, "the-bug-of-2015", Elect(2, (3, 4)), f"Have S{leader} change the membership…")
     menu = QApplication.activePopupWidget()
     menu.actions()[-1].trigger()
     menu.close()

@@ -56,7 +56,7 @@ def test_hatching_is_explained() -> None:
     assert "not on disk yet" in words(attrs.evolve(table, rows=rows))
 
 
-@pytest.mark.parametrize("quote", ["lost in a crash", "unknown"])
+@pytest.mark.parametrize("quote", ["lost in a crash", "not known", "known as committed"])
 def test_a_link_to_former_words_finds_the_key(quote: str) -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
     rows = tuple(replace(row, body=replace(row.body, durable=0)) for row in table.rows)

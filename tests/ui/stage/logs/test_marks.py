@@ -178,16 +178,15 @@ def test_the_column_of_the_values_is_as_wide_as_its_texts():
 @pytest.mark.parametrize(
     ("text", "spare"),
     [
-        ("✓ votes for S3 · last term 1 = my 1 · log length 4 = my 4", 1),
-        ("✓ votes for S3 · last term 1 = my 1 · length 4 = my 4", 1),
-        ("✓ votes for S3 · last term 1 = 1 · length 4 = 4", 1),
+        ("✓ votes for S3 · same last term (1) · same log length (4)", 1),
+        ("✓ votes for S3 · same last term · same log length", 1),
         ("✓ votes for S3", 100),
     ],
 )
 def test_the_reason_for_a_vote_is_shortened_or_omitted_but_never_cut_off(text, spare):
     typeface = QtTypeface("")
     log = a_world(3, start=starting_with(*[[1] * 4] * 3)).hosts[1].server.log
-    note = RowNote(("✓ votes for S3", *compared_logs(4, 1, log)))
+    note = RowNote(("✓ votes for S3", *compared_logs("S3", 4, 1, log)))
     box = Box(0, 0, typeface.width(text, 12) + spare, 15)
     assert " ".join(it.text for it in draw_look(NoteLook(note, 12), box, LIGHT, typeface)) == text
 

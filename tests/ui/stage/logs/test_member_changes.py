@@ -84,7 +84,7 @@ def test_a_listener_hears_a_committed_change():
 
 def test_a_listener_hears_the_change():
     text = cards_text(table_at(after(RETURNED)))
-    assert text.index("adds the learner S5") < text.index("adds the voter S5")
+    assert text.index("adds learner S5") < text.index("adds voter S5")
 
 
 @pytest.mark.parametrize(("moves", "text"), [(LEARNING, "(+S5)"), (COMPACTED, "S1–S3")])

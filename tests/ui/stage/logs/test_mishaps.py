@@ -46,7 +46,7 @@ def test_finding_the_mishaps_leaves_the_history_alone():
 def test_a_lost_request_changes_no_log():
     session = board(f"{WRITTEN}; copy S1 -> S2 but lose request")
     assert logs(session) == "1 - - - -"
-    assert "was lost" in sentence(session)
+    assert "S1's message was lost" in sentence(session)
 
 
 @pytest.mark.slow
@@ -75,7 +75,7 @@ def test_the_menu_key_offers_the_mishaps_of_the_selected_move(shared_window):
 @pytest.mark.slow
 def test_the_arrow_of_a_move_loses_a_ticket(shared_window):
     person = shared_window.open(board("elect S1 with S2", "3 machine=seats"))
-    thing(person, "Ann books at S1").press()
+    thing(person, "Ann books with S1").press()
     person.window.controller.finish_move()
     click_with_mishap(person, "S1 copies Ann's booking to S2", "Lose the result (ticket for Ann)")
     assert person.state.hosts[1].server.commit_index == 1
@@ -103,7 +103,7 @@ def test_the_arrow_of_a_delivery_drops_a_held_message(shared_window):
 @pytest.mark.parametrize(
     ("moves", "name"),
     [
-        ("elect S1", "The vote request of S1 reaches S2"),
+        ("elect S1", "S1's vote request reaches S2"),
         (WRITTEN, "S1 copies x=A to S2"),
         (f"{WRITTEN}; request x=B to S1", "S1 copies x=A to S2"),
     ],

@@ -57,11 +57,12 @@ def test_each_row_has_the_commit_index_of_its_server():
     assert [row.body.known for row in rows] == [1, 0, 1, 0, 0]
 
 
-def test_the_key_has_room_for_all_of_its_words():
-    offers = offers_of(board(COMMITTED))
+@pytest.mark.parametrize(("width", "words"), [(600, "committed"), (800, "known to be committed")])
+def test_the_key_has_room_for_all_of_its_words(width, words):
+    offers = offers_of(board(COMMITTED), LogsRoom(width, 540, has_buttons=True))
     pieces = logs_pieces(offers.table, offers.grid)
     texts = {piece.look.text: piece for piece in pieces if isinstance(piece.look, TextLook)}
-    key = texts["known to be committed"]
+    key = texts[words]
     assert key.box.w >= text_width(key.look.text, key.look.size)
 
 
@@ -381,7 +382,7 @@ def test_a_waiting_message_does_not_hide_who_can_win():
 
 def test_a_vote_has_room_for_the_last_terms_before_the_lengths():
     offers = offers_of(board(f"{COMMITTED}; request x=B to S1; elect S2 with S1"))
-    lines = "✗ refuses S2", "same last term (1)", "log length 1 < my 2"
+    lines = "✗ rejects S2", "same last term (1)", "S2's log is shorter (1 vs. 2)"
     pieces = logs_pieces(offers.table, offers.grid)
     note = next(
         piece
@@ -406,7 +407,7 @@ def test_the_tooltip_of_each_copy_says_once_why_it_is_not_committed(row):
     session = board(f"{WRITTEN}; copy S1 -> S2")
     offers = offers_of(session)
     words = str(cell_words(stage_state(session.moment), offers.table, offers.table.rows[row], 1))
-    assert words.count("S1 has counted 2 copies of entry 1, and needs 3 in total.") == 1
+    assert words.count("S1 has counted 2 copies of entry 1, and it needs 3 in total.") == 1
 
 
 def test_the_only_shown_server_takes_a_request_right_after_its_restart():

@@ -33,7 +33,7 @@ def open_panels(person):
 
 def test_four_clicks_elect_a_leader_and_copy_an_entry(shared_window):
     person = shared_window.open(board(cluster="3"))
-    click(person, "S1 times out for term 1", "The vote request of S1 reaches S2 and S3")
+    click(person, "S1 times out for term 1", "S1's vote request reaches S2 and S3")
     click(person, "A client sends x=A to S1", "S1 copies x=A to S3")
     assert logs(person.session) == "1 - 1"
 
@@ -74,7 +74,7 @@ def test_a_move_during_the_previous_one_opens_no_branch(shared_window):
 
 def test_the_menu_of_a_row_keeps_a_request_back(shared_window):
     person = shared_window.open(board(WRITTEN))
-    click(person, "All moves of S2…")
+    click(person, "All moves for S2…")
     menu = person.window.logs.findChild(QMenu)
     next(
         entry for entry in entries_of(menu.actions()) if entry.text() == "Hold the request"
@@ -134,7 +134,7 @@ def test_a_move_waits_for_the_decision_of_a_server_that_was_taken_over(qtbot):
         person.window.controller.select(PickedServer(2))
         person.click_offer("take-over")
         takeover = person.window.findChild(TakeoverPage).takeover
-        click(person, "The vote request of S5 reaches S2")
+        click(person, "S5's vote request reaches S2")
         takeover.answer(1)
         assert server(person.session, 2).voted_for == 5
 
