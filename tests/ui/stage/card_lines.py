@@ -7,24 +7,26 @@ from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.stage.logs.pieces import FactsLook, ListPointerLook, NoteLook
 from tests.ui.stage.card_check import is_waiting_read
 
-_COUNT = re.compile(r"needs|confirmed|votes? from|has its own|waits for an entry")
+_COUNT = re.compile(
+    r"needs|acknowledged (?:by|yet)|votes? from|has its own|is waiting for an entry"
+)
 
-_DECISION = re.compile(r"[✓✗]|cannot win|delete")
+_DECISION = re.compile(r"[✓✗]|can't win|delete")
 
-_NAMES = r"(S\d(?: S\d)*)(?! does not count)"
+_NAMES = r"(S\d(?: S\d)*)(?! doesn't count)"
 _CLAIMS = (
     ("voters", "hasn't joined"),
-    ("needs", r"needs (\d old, \d new|\d)"),
-    ("index", r"#(\d+)(?::| needs| confirmed| not confirmed| waits for an entry)"),
-    ("term", r"(?:waits for an entry of term |needs a t)(\d+)"),
-    ("copies", rf"confirmed by {_NAMES}"),
+    ("needs", r"needs (\d old and \d new|\d old|\d new|\d)"),
+    ("index", r"#(\d+)(?::| needs| acknowledged| not acknowledged| is waiting for an entry)"),
+    ("term", r"(?:waiting for an entry from term |needs a term )(\d+)"),
+    ("copies", rf"acknowledged by {_NAMES}"),
     ("copies", r"(\d) cop"),
     ("votes", rf"votes? from {_NAMES}"),
     ("votes", r"(?<!\w)(\d) (?:pre-)?votes?\b"),
-    ("voters", rf"(?:members:|new) {_NAMES}"),
+    ("voters", rf"(?:(?<!old )members:|new:) {_NAMES}"),
     ("voters", r"(\d) (?:new )?member(?!s:)"),
-    ("old voters", rf"old {_NAMES}"),
-    ("old voters", r"(\d) old, \d new member"),
+    ("old voters", rf"old(?: members)?: {_NAMES}"),
+    ("old voters", r"(\d) old and \d new member"),
 )
 
 
@@ -80,12 +82,13 @@ def _claims(text):
     """Yield what a text says in any of its wordings. A list of names also tells their number."""
     text = text.replace(" ·", "").replace(" more", "")
     text = re.sub(r"S(\d)–S(\d)", lambda run: _names(range(int(run[1]), int(run[2]) + 1)), text)
-    text = re.sub(rf"\buses {_NAMES} & ", r"old \1 new ", text)
+    text = re.sub(rf"\buses {_NAMES} & ", r"old: \1 new: ", text)
     text = re.sub(r"\buses S", "members: S", text)
     text = text.replace("doesn't know the members yet", "hasn't joined")
-    text = re.sub(r"(needs \d) (?:pre-vote|vote|confirmation)s?", r"\1", text)
-    text = re.sub(r"from the (old|new)(?: list)?", r"\1", text)
-    text = text.replace("has its own", "1").replace("not confirmed yet", "not confirmed: 0 copies")
+    text = re.sub(r"(needs \d) (?:pre-vote|vote|acknowledgment)s?", r"\1", text)
+    text = text.replace("has its own", "1").replace(
+        "not acknowledged yet", "not acknowledged: 0 copies"
+    )
     for kind, pattern in _CLAIMS:
         for found in re.findall(pattern, text):
             yield kind, found
@@ -98,7 +101,7 @@ def _true_lines(row, hosts, moment, ring):
     changes = _log(host).configurations
     members = changes[-1][1] if changes else moment.history.settings.cluster.configuration
     old, new = _names(members.outgoing), _names(members.voters)
-    voters = f"members: old {old} · new {new}" if old else f"members: {new}"
+    voters = f"old members: {old} · new: {new}" if old else f"members: {new}"
     if not old and (learners := {*members.learners, *members.permanent} - {*members.voters}):
         voters += f" · learner{'s' * (len(learners) > 1)}: {_names(learners)}"
     signs = ring.tallies if ring else ()
@@ -153,30 +156,34 @@ def _names(servers):
 
 def _count(servers, members):
     """Return the names of the voters among the servers, and the words for what a majority lacks."""
-    groups = [{*group} for group in (members.outgoing, members.voters) if group]
-    lacks = [max(0, len(group) // 2 + 1 - len(group & servers)) for group in groups]
-    names = _names(servers & set.union(*groups))
-    more, ages = " more" if names else "", (" old", " new") if members.outgoing else ("",)
-    need = ", ".join(f"{lack}{more}{age}" for lack, age in zip(lacks, ages, strict=True))
-    return names, f" · needs {need}" if any(lacks) else ""
+    need = _need(servers, members)
+    return _names(servers & {*members.outgoing, *members.voters}), need and f" · {need}"
 
 
-def _confirmed(names):
-    return f"confirmed by {names}" if names else "not confirmed yet"
+def _need(servers, members, noun=""):
+    """Return the words for what a majority is missing, or "". Joint consensus always counts voters."""
+    groups = {" old": {*members.outgoing}, " new" if members.outgoing else "": {*members.voters}}
+    more = " more" if any(group & servers for group in groups.values()) else ""
+    lacks = {age: len(it) // 2 + 1 - len(it & servers) for age, it in groups.items() if it}
+    lacks = {age: lack for age, lack in lacks.items() if lack > 0}
+    if not lacks:
+        return ""
+    need = "needs " + " and ".join(f"{lack}{more}{age}" for age, lack in lacks.items())
+    if noun := "voter" if members.outgoing else noun:
+        need += f" {noun}" if [*lacks.values()][-1] == 1 else f" {noun}s"
+    return need
+
+
+def _acknowledged(names):
+    return f"acknowledged by {names}" if names else "not acknowledged yet"
 
 
 def _beside_tally(host, servers, members, named, label):
     """Return the words for a count whose names need no line, or "". ``named`` is the label of the tally."""
-    groups = {"old": {*members.outgoing}, "new": {*members.voters}}
-    agreed = servers & (groups["old"] | groups["new"])
-    lacks = [(len(g) // 2 + 1 - len(g & agreed), age) for age, g in groups.items() if g]
-    lacks = [(lack, age) for lack, age in lacks if lack > 0]
-    if not (named and lacks and (named == label or agreed <= {host.id})):
+    agreed = servers & {*members.outgoing, *members.voters}
+    if not (named and (named == label or agreed <= {host.id})):
         return ""
-    (lack, age), noun = lacks[0], label[:-1] if "votes" in label else "confirmation"
-    text = f"needs {lack}{' more' * bool(agreed)} {noun}{'s' * (lack > 1)}"
-    text += f" from the {age} list" * bool(members.outgoing)
-    return text + "".join(f", {lack} from the new" for lack, _ in lacks[1:])
+    return _need(servers, members, label[:-1] if "votes" in label else "acknowledgment")
 
 
 def _votes(host, members, named):
@@ -205,6 +212,6 @@ def _leader_counts(host, members, moment, named):
             stored.add(host.id)
         names, need = _count(stored, members)
         brief = _beside_tally(host, stored, members, named, f"#{own[0]}")
-        yield f"#{own[0]} {brief or _confirmed(names) + need}"
+        yield f"#{own[0]} {brief or _acknowledged(names) + need}"
     elif waiting and moment.committed.first_entry_at(waiting[-1].index) != waiting[-1]:
-        yield f"#{waiting[-1].index} waits for an entry of term {server.current_term}"
+        yield f"#{waiting[-1].index} is waiting for an entry from term {server.current_term}"

@@ -45,8 +45,8 @@ def _is_true(status: str, moment, client) -> bool:
         commands = (old.operation.command.text for old in befores if old and old.operation)
         has_read = next(commands, "").startswith("get") and client.last_result != SESSION_EXPIRED
         return status.startswith("read" if has_read else "got ") and client.last_result in status
-    verb = "rejected" if _is_rejected(moment, client) else "waits"
-    return status.startswith(verb) and status.endswith(f" S{operation.asked}")
+    verb = "rejected by" if _is_rejected(moment, client) else "waiting on"
+    return status.partition(" for ")[0] == f"{verb} S{operation.asked}"
 
 
 def active_clients(moment) -> set[int]:

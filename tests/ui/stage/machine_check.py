@@ -124,7 +124,7 @@ def _skip_faults(card, host, repeats):
     for piece, texts in card:
         if piece.entry:
             index = piece.entry.index
-            if bool(re.search("↺|repeat", "".join(texts))) != (
+            if bool(re.search("↺|duplicate", "".join(texts))) != (
                 index in repeats and index <= applied
             ):
                 yield "skipped", texts
@@ -139,7 +139,7 @@ def _snapshot_faults(card, host, effects, naming):
     for piece, texts in blocks:
         index, term = snapshot.last_included_index, snapshot.last_included_term
         at, tag = next(((at, text) for at, text in enumerate(texts) if "#" in text), (0, ""))
-        if tag.removeprefix("to ") not in (f"#{index}", f"#{index}, t{term}"):
+        if tag.removeprefix("up to ") not in (f"#{index}", f"#{index}, t{term}"):
             yield "snapshot", texts
         true = _snapshot_parts(snapshot, effects, naming)
         shown = dict(zip(texts[at + 1 :: 2], texts[at + 2 :: 2], strict=False))
@@ -180,7 +180,7 @@ def _snapshot_parts(snapshot, effects, naming):
 def _progress_faults(card, host, moment):
     """A note can take the place of the progress. Its percentage refers to the snapshot that a leader sends."""
     words = " ".join(text for _, texts in card for text in texts)
-    for percent, index in re.findall(r"(?:(\d+) %|a part) of (?:snapshot )?#(\d+)", words):
+    for percent, index in re.findall(r"(?:(\d+)%|part) of snapshot #(\d+)", words):
         part = getattr(host.server.role, "incoming", None)
         if part is None or part.last_included_index != int(index):
             yield "progress", words

@@ -34,7 +34,7 @@ def faint_tokens(frame, selected=None):
 
 
 def test_the_requests_of_a_rival_are_faint():
-    assert [token.face.text for token in faint_tokens(frame_after(RIVALS))] == ["vote S1?"] * 2
+    assert [token.face.text for token in faint_tokens(frame_after(RIVALS))] == ["vote for S1?"] * 2
 
 
 def test_no_message_is_faint_after_time_has_passed():

@@ -107,7 +107,7 @@ def test_no_client_moves_while_others_come_and_go():
 def test_a_vote_stays_after_a_win_and_a_crash():
     world = world_after("cluster 3 no_op=off; timeout S1; until leader == S1; crash S1")
     votes = [table_at(moment).rows[0].head.vote for moment in moments(world)[-3:]]
-    assert votes == ["voted S1"] * 3
+    assert votes == ["voted for S1"] * 3
 
 
 def test_the_reasons_for_votes_end_with_the_election():
@@ -118,7 +118,7 @@ def test_the_reasons_for_votes_end_with_the_election():
 
 def test_a_question_keeps_the_votes():
     moment = after("cluster 3; partition S3; timeout S1; run 80ms", secrecy=OPEN_QUESTION)
-    assert table_at(moment).rows[1].head.vote == "voted S1"
+    assert table_at(moment).rows[1].head.vote == "voted for S1"
 
 
 @pytest.mark.parametrize(

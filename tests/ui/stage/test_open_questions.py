@@ -96,12 +96,14 @@ HIDDEN_KEY = {"commits are hidden", "known commits are hidden"}
 ONE_SERVER = "hide: other_servers, terms, votes, commits, roles, timers, heartbeats"
 
 CONCLUSION = re.compile(
-    r"\bcommit(ted|s)?\b(?! index)|majority|violat|overwr|deleted|\b(cannot|will|safe)\b|would (be )?los"
-    r"|confirmed,|old term|because (?!the link|S\d (had crashed|is paused))",
+    r"\bcommit(ted|s)?\b(?! index)|majority|violat|overwr|deleted|\b(cannot|can't|will|won't|safe)\b|would (be )?los"
+    r"|(confirmed|acknowledged),|(old|stale|earlier) term|because (?!the link|S\d (had crashed|is paused))",
     re.IGNORECASE,
 )
 
-COUNT = re.compile(r"needs|confirmed (by|yet)|waits (for|to|until)|is enough|does not count")
+COUNT = re.compile(
+    r"needs|(confirmed|acknowledged) (by|yet)|waiting (for|to|until)|get enough|doesn't count"
+)
 """What a card concludes about the progress of its server."""
 
 SETTING = re.compile(

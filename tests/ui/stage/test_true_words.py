@@ -48,9 +48,9 @@ def test_a_client_is_rejected_from_the_response_until_its_next_attempt():
         for moment in moments(after(f"{REJECTED}; wake C1"))
     ]
     assert [*dict.fromkeys(words)] == [
-        "waits for x=1 at S2",
+        "waiting on S2 for x=1",
         "rejected by S2",
-        "waits for x=1 at S3",
+        "waiting on S3 for x=1",
     ]
 
 
@@ -75,7 +75,7 @@ def test_an_entry_names_its_unsaved_copies():
 
 def test_a_joint_count_says_that_it_counts_confirmations():
     notes = [table_at(moment).rows[0].note for moment in moments(after(f"{JOINT}; run 5ms"))[-5:]]
-    assert "#3 confirmed by" in str(notes)
+    assert "#3 acknowledged by" in str(notes)
 
 
 def test_a_crashed_server_knows_that_its_snapshot_is_committed():
@@ -85,19 +85,21 @@ def test_a_crashed_server_knows_that_its_snapshot_is_committed():
 
 def test_a_side_without_a_leader_must_elect_one_first():
     sides = stage_state(now(after(f"cluster 3; {LED}; partition S1"))).sides
-    assert {side.verdicts[0] for side in sides} == {"cannot commit", "can elect a leader"}
+    assert {side.verdict for side in sides} == {"can't commit", "can elect a leader"}
 
 
 def test_a_side_counts_both_lists_of_voters():
     sides = stage_state(now(after(f"{JOINT}; partition S2"))).sides
-    assert "2 of 3 old, 4 of 5 new" in {side.size_words for side in sides}
+    assert "2 of 3 old and 4 of 5 new voters" in {side.size_words for side in sides}
 
 
 def test_a_side_counts_both_lists_while_its_conclusion_is_hidden():
     script = f"{THREE}; members S1 S2 S3 S4 S5; copy S3 -> S1 S2 S4 S5 up to 2; partition S1 S2"
     moment = now(after(script))
     hidden = attrs.evolve(moment, secrecy=Secrecy(phase=Phase.PENDING))
-    assert "1 of 3 old, 3 of 5 new" in {side.size_words for side in stage_state(hidden).sides}
+    assert "1 of 3 old and 3 of 5 new voters" in {
+        side.size_words for side in stage_state(hidden).sides
+    }
 
 
 def test_a_count_of_seats_says_that_it_was_read():
@@ -107,7 +109,7 @@ def test_a_count_of_seats_says_that_it_was_read():
 
 def test_a_side_says_that_it_counts_only_running_voters():
     sides = stage_state(now(after(f"{JOINT}; run 18ms; partition S2; crash S2"))).sides
-    assert {it.servers: it.size_words for it in sides}[2,] == "0 of 3 old running"
+    assert {it.servers: it.size_words for it in sides}[2,] == "0 of 3 old voters running"
 
 
 def test_a_leader_counts_what_new_servers_have_confirmed_and_not_what_they_have():

@@ -112,7 +112,7 @@ def show_partition(stage: Stage):
 
 def test_a_screen_reader_hears_the_sides_of_a_partition(stage: Stage) -> None:
     show_partition(stage)
-    assert "S1 and S3: 2 servers, cannot commit" in stage.canvas.accessibleDescription()
+    assert "S1 and S3: 2 servers can't commit" in stage.canvas.accessibleDescription()
 
 
 def arrived(stage: Stage) -> float:

@@ -178,7 +178,7 @@ def _expected(message, request, moment) -> tuple[str, set[str] | None]:
         case raft.AppendEntriesResponse():
             found = refusal("rejects")
         case raft.RequestVoteResponse() | raft.PreVoteResponse():
-            word = "would" if isinstance(message, raft.PreVoteResponse) else "yes"
+            word = "would vote" if isinstance(message, raft.PreVoteResponse) else "yes"
             found = ("yes", {word}) if message.vote_granted else refusal("no")
         case raft.InstallSnapshotResponse():
             found = (
@@ -198,7 +198,7 @@ def _expected(message, request, moment) -> tuple[str, set[str] | None]:
 def _request_texts(message) -> set[str]:
     texts = {_REQUESTS[type(message)]}
     if isinstance(message, raft.RequestVoteRequest):
-        texts.add(f"vote S{message.candidate_id}?")
+        texts.add(f"vote for S{message.candidate_id}?")
     return texts
 
 

@@ -17,6 +17,7 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
     """The servers of a side, its size in words, and whether it can commit. None means hidden or not sure.
 
     The conclusion ``is_provisional`` if a change of the members that is under way can reverse it.
+    The size ``is_subject`` of the conclusion if it's only a number of servers.
     """
 
     servers: tuple[int, ...]
@@ -26,6 +27,7 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
     short_size_words: str = ""
     is_provisional: bool = False
     names: str = ""
+    is_subject: bool = False
 
     @property
     def words(self) -> str:
@@ -33,9 +35,8 @@ class SideState(msgspec.Struct, frozen=True, gc=False):
         return self.with_verdict(self.size_words)
 
     def with_verdict(self, size: str) -> str:
-        """Return a size with the conclusion. Only a number of servers can be its subject."""
-        is_subject = size.endswith(("server", "servers"))
-        return (" " if is_subject else ": ").join(filter(None, (size, self.verdict)))
+        """Return a size with the conclusion."""
+        return (" " if self.is_subject else ": ").join(filter(None, (size, self.verdict)))
 
     @property
     def named_words(self) -> tuple[str, ...]:
@@ -98,8 +99,11 @@ def side_states(
             if best.can_commit or is_provisional or not may_finish:
                 can_commit = best.can_commit
         names = " ".join(map(moment.naming.name, group))
+        is_subject = is_plain and not has_stopped
         states.append(
-            SideState(group, words, can_commit, best.has_leader, short, is_provisional, names)
+            SideState(
+                group, words, can_commit, best.has_leader, short, is_provisional, names, is_subject
+            )
         )
     return tuple(states)
 

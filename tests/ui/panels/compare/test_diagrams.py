@@ -38,7 +38,7 @@ def outcomes(person: Person) -> CompareView:
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     view = outcomes(person)
     assert [scope.heading.title for scope in view.scopes()] == TITLES
-    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads. In “As it was”, S5")
+    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads. In “As it was”, S")
 
 
 def test_the_page_says_that_the_runs_have_two_causes(person: Person) -> None:

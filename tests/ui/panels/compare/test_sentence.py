@@ -100,33 +100,40 @@ class RawRun:
             return {
                 "leads": name in self.leaders,
                 f"leads term {self.leaders.get(name)}": True,
-                "not running": not host.is_up,
+                "n't running": not host.is_up,
                 "still trying": isinstance(host.server.role, Candidate),
-                "lack": any(log.term_at(at) != it.term for at, it in self.committed.items()),
+                "missing a committed entry": any(
+                    log.term_at(at) != it.term for at, it in self.committed.items()
+                ),
             }.get(claim, False)
         waits = name in self.asked and name not in self.tickets
         is_sold = any(it.text == f"book {name}" for it in self.committed.values())
         return {
             "ticket": name in self.tickets,
             self.tickets.get(name, (0, ""))[1]: True,
-            "wait": waits and not is_sold,
-            "with a committed booking": waits and is_sold,
+            "still waiting": waits and not is_sold,
+            "still waiting even though": waits and is_sold,
             "not asked": name not in self.asked,
         }.get(claim, False)
 
 
 NAME = r"(?:S\d|Ann|Bob)"
 CLAIM = re.compile(
-    rf"({NAME}(?:(?:, | and ){NAME})*) (?:has a |has |have |is |are |waits? (?=with))?(leads term \d+|leads"
-    r"|ticket|seat \d|with a committed booking|wait|not asked|not running|still trying|lack)"
+    rf"({NAME}(?:(?:, | and ){NAME})*) (?:has a |has |have |is ?|are ?)?(leads term \d+|leads"
+    r"|ticket|seat \d|still waiting even though|still waiting|not asked|n't running|still trying"
+    r"|missing a committed entry)"
+)
+UNCHECKED = re.compile(
+    r"So far, the outcome is the same|either way$|without a working leader|commit different entries"
+    r"|more entries are committed"
 )
 
 
 def faults(sentence, beside):
-    """Return the false claims of a sentence, and the differences that it omits."""
+    """Return the false or unreadable claims of a sentence, and the differences that it omits."""
     one, other = both = [RawRun(cursor) for cursor in beside.cursors]
     found = []
-    for part in re.split(r"; |, but |: ", sentence):
+    for part in re.split(r"\. (?:Also, )?|, but |: ", sentence):
         named = re.match("[Ii]n “([AB])”", part)
         runs = [both["AB".index(named[1])]] if named else both
         for names, claim in CLAIM.findall(part):
@@ -135,17 +142,18 @@ def faults(sentence, beside):
                 for name in re.findall(NAME, names)
                 if not all(run.holds(name, claim) for run in runs)
             ]
-        if lone := re.search(r"([^.]*) asks? only in “([AB])”", part):
+        if lone := re.search(r"(.*) only sends? (?:a request|requests) in “([AB])”", part):
             here, there = both if lone[2] == "A" else both[::-1]
             found += sorted({*re.findall(NAME, lone[1])} - (here.asked - there.asked))
-        if "there's no leader" in part and any(run.leaders for run in runs):
+        is_leaderless = "there's no leader" in part
+        if is_leaderless and any(run.leaders for run in runs):
             found.append(part)
-        if later := re.search(r"\(\\w\+\) gets a ticket \(\\d\+\) ms later", part):
+        if later := re.search(r"(\w+) gets a ticket (\d+) ms later", part):
             times = [run.tickets[later[1]][0] for run in both]
             gap_us = 2 * runs[0].tickets[later[1]][0] - sum(times)
             if abs(gap_us - ms(int(later[2]))) > ms(1):
                 found.append(part)
-        if swap := re.search(r"(.*) replaces? (?:that|those) of (.*)", part):
+        if swap := re.search(r"it counts (.*) instead of (.*)", part):
             new, old = ({int(it) for it in re.findall(r"S(\d)", side)} for side in swap.groups())
             kind = "vote" if "vote" in part else "copy"
             if runs != [one] or not any(
@@ -154,10 +162,14 @@ def faults(sentence, beside):
                 for same, there in other.majorities[kind]
             ):
                 found.append(part)
+        if not (
+            CLAIM.search(part) or lone or is_leaderless or later or swap or UNCHECKED.search(part)
+        ):
+            found.append(part)
     found += [it for it in re.findall(r"([\d.]+) ms", sentence) if "." in it or int(it) < 150]
     differing = {*one.leaders.items()} ^ {*other.leaders.items()}
     names = {name for name, _ in differing} | (one.tickets.keys() ^ other.tickets.keys())
-    is_same = sentence.startswith("The outcome is the same")
+    is_same = sentence.startswith("So far, the outcome is the same")
     return found + [name for name in names if is_same or name not in sentence]
 
 
@@ -178,7 +190,12 @@ def test_the_sentence_agrees_with_the_records(seeds):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("true", "false"),
-    [("has a ticket", "waits"), ("In “A”", "In “B”"), ("in “A”", "in “B”"), ("'s vote", "'s copy")],
+    [
+        ("has a ticket", "is still waiting"),
+        ("In “A”", "In “B”"),
+        ("in “A”", "in “B”"),
+        ("'s vote", "'s copy"),
+    ],
 )
 def test_the_check_finds_a_false_sentence(true, false):
     pairs = map(random_pair, range(200))

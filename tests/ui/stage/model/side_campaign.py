@@ -111,7 +111,7 @@ def main(runs: int = 5000, first_seed: int = 0) -> int:
     labels, false = Counter[str](), Counter[str]()
     for seed in range(first_seed, first_seed + runs):
         for side, is_true in judged_sides(played(random_run(seed)).world):
-            label = side.verdicts[0] if side.verdicts else "only the size"
+            label = side.verdict or "only the size"
             labels[label] += 1
             if not is_true:
                 false[label] += 1

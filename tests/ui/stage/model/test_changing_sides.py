@@ -29,7 +29,7 @@ def test_followers_cannot_commit_with_voters_that_their_leader_is_replacing():
 def test_a_leader_that_is_about_to_need_unreachable_voters_commits_only_for_now():
     world = led_by(1, 5, members=3)
     do(world, "members S2 S5", "partition S1 S3 S5 | S2 S4")
-    assert side_of(world, 1).verdicts[0] == "can still commit"
+    assert side_of(world, 1).verdict == "can still commit"
 
 
 def test_a_side_without_a_quorum_may_get_one_from_a_learner_that_catches_up():
@@ -39,7 +39,7 @@ def test_a_side_without_a_quorum_may_get_one_from_a_learner_that_catches_up():
     do(world, "partition S2")
     run(world, 30)
     do(world, "resume S3")
-    assert side_of(world, 1).verdicts[0] == "no commit yet"
+    assert side_of(world, 1).verdict == "can't commit yet"
 
 
 def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
@@ -47,6 +47,6 @@ def test_a_conclusion_is_provisional_until_the_last_confirmation_has_crossed():
     do(world, "members S4 S5")
     run(world, 85)
     do(world, "partition S1 S4 S5 | S2 S3")
-    before = side_of(world, 1).verdicts[0]
+    before = side_of(world, 1).verdict
     run(world, 10)
-    assert (before, side_of(world, 1).verdicts[0]) == ("no commit yet", "can commit")
+    assert (before, side_of(world, 1).verdict) == ("can't commit yet", "can commit")

@@ -57,7 +57,9 @@ def test_a_response_that_never_left_the_disk_does_not_say_stored():
     ]
 
 
-@pytest.mark.parametrize(("follower", "words"), [("S2", "your term (1"), ("S5", "a newer term (1")])
+@pytest.mark.parametrize(
+    ("follower", "words"), [("S2", "your term (1)"), ("S5", "a newer term (1)")]
+)
 def test_an_accepted_request_names_its_term_once(follower, words):
     *_, last = (
         it

@@ -11,15 +11,15 @@ _WORDS = {
     "roles": r"leader|follower|candidate",
     "terms": r"term\b",
     "votes": r"\bvoted\b|Tally “votes",
-    "commits": r"\bcommitted\b|(can|cannot) commit",
-    "commit_index": r"commit ?Index|lastApplied|know about the commit",
-    "indexes": r"nextIndex|stores for",
+    "commits": r"\bcommitted\b|can(not|'t| still)? commit",
+    "commit_index": r"commit ?Index|lastApplied|this is known to|running servers know that",
+    "indexes": r"nextIndex|keeps these values for",
     "timers": r"election timeout",
     "heartbeats": r"heartbeat",
     "bugs": r"\bbugs?\b",
     "values": r"^(Seats|Values|Counter|State machine):",
     "cards": r"\blog: |on disk: |last entry|commitIndex|voted for",
-    "clients": r" sent .* to |waits at",
+    "clients": r" sent .* to |waiting on",
 }
 
 

@@ -468,7 +468,7 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
     seen = played(text.replace("S3.commit_index == 3", "True")).world
     assert seen.hosts[3].server.commit_index < 3
     notes = notes_in(now(seen))
-    assert {server for server in notes if "members: old" in " ".join(notes[server])} == {3, 4, 5}
+    assert {server for server in notes if "old members:" in " ".join(notes[server])} == {3, 4, 5}
 
 
 # Motions

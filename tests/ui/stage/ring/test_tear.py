@@ -97,7 +97,7 @@ def planned_state(direction=Direction.BOTH):
 
 
 def test_a_planned_partition_says_nothing_about_commits():
-    assert [side.verdicts for side in planned_state().sides] == [(), ()]
+    assert [side.verdict for side in planned_state().sides] == ["", ""]
 
 
 def test_a_planned_partition_tints_no_card():

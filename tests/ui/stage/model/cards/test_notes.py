@@ -90,7 +90,9 @@ def test_a_changed_commit_rule_is_not_said_to_need_a_majority():
     world = after(
         "cluster 3", "variant commit_needs_all", "timeout S1", "until S1.commit_index == 1"
     )
-    counts = {line for moment in moments(world) for line in note(moment, 1) if "confirmed" in line}
+    counts = {
+        line for moment in moments(world) for line in note(moment, 1) if "acknowledged" in line
+    }
     assert {count.split(" · ")[1] for count in counts} == {
         "needs 3",
         "needs 2 more",
