@@ -71,7 +71,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if self.is_rejected:
             return f"rejected by {self.asked}", "rejected"
         if self.is_deleted:
-            return f"waiting, but {self.asked} deleted the entry", "entry deleted"
+            deleted = f"waiting, but {self.asked} deleted the entry", "entry deleted"
+            return (*deleted, f"→ {self.asked}") if self.names_server else deleted
         if self.receipts:
             receipts = ", then ".join(self.receipts)
             clause = f"{self.verb} {receipts}".lstrip()

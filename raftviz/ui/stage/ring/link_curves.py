@@ -346,12 +346,12 @@ def free_stretch(
 
     if len(clear) < _STEPS / 4 or boxes[clear[0]].touches(boxes[clear[-1]]):
         clear = free or [max(range(_STEPS + 1), key=room)]
-        can_start_later = has_long_labels(plan) and len(clear) > _STEPS / 4
+        can_start_later = has_long_labels(plan)
     else:
         can_start_later = len(clear) > _STEPS / (4 if tokens_have_words(plan) else 2)
     if can_start_later:
         # A step stops when a token has just been sent, and its sender has an outline then.
-        clear = [*dropwhile(lambda at: room(at) < plan.reach + 1, clear)] or clear
+        clear = [*dropwhile(lambda at: room(at) < plan.reach + 1, clear)] or clear[-1:]
     runs = (
         [at for _, at in run] for _, run in groupby(enumerate(clear), lambda two: two[1] - two[0])
     )

@@ -16,7 +16,7 @@ from raftviz.ui.stage.ring.message_data import MessageFace, Trajectory
 MOST_WITH_WORDS = 8
 """Among more tokens, only those of the sentence keep their words."""
 
-_SIZES = 16
+_SIZES = 24
 """The number of steps between a token with words and a small one. Each size needs an image."""
 
 _SPEED = 2.0

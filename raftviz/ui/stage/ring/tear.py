@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.ring.layout_types import RingLayout, SideArea, line_height
 
-_CAPTIONS = (17.2, 1), (10.4, 2), (14.4, 1), (7.6, 2), (10.4, 1), (7.6, 1)
+_CAPTIONS = (17.2, 1), (10.4, 2), (14.4, 1), (7.6, 2), (10.4, 1), (7.6, 1), (6.0, 1)
 """The forms of a side's words, the best one first: the width in text sizes, and the number of lines."""
 
 _CROSSING_COST = 5
@@ -157,6 +157,8 @@ def _captions(
             rank,
         ):  # The remaining forms cost at least their rank.
             yield heappop(found)[1]
+        if found and rank == len(_CAPTIONS) - 1:
+            break  # The last form is too narrow for a conclusion, so any other one is better.
         w, h = wide * font, lines * line_height(font)
         for across, down in product(range(0, _STEPS + 1, 2), range(_STEPS + 1)):
             x, y = bounds._replace(w=bounds.w - w).at(across / _STEPS, down / _STEPS)

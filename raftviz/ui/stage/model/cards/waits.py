@@ -257,7 +257,9 @@ def _need(count: QuorumCount, noun: str, subject: str = "") -> CountPart:
     whole = short = _missing_words(count)
     if not count.members.outgoing:
         whole += f" {noun}" if count.missing[0] == 1 else f" {noun}s"
-    return CountPart(f"{subject} {whole}".strip(), f"{subject} {short}".strip(), short)
+    return CountPart(
+        f"{subject} {whole}".strip(), f"{subject} {short}".strip(), short, *_narrow_words(count)
+    )
 
 
 def _missing_words(count: QuorumCount) -> str:
@@ -272,10 +274,19 @@ def _missing_words(count: QuorumCount) -> str:
     return f"needs {counted(old or new or 0, voter)}"
 
 
+def _narrow_words(count: QuorumCount) -> tuple[str, ...]:
+    """Return what a joint count lacks in the few words that fit a narrow card."""
+    if not count.members.outgoing:
+        return ()
+    old, new = count.missing
+    return (f"needs {old} old and {new} new" if old and new else _missing_words(count),)
+
+
 def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = "") -> NotePart:
     """Add to each wording how many more servers are needed. ``title`` begins the shortest wording."""
     if state.moment.secrecy.hides_conclusions or hides_rules(state.moment):
         return CountPart(*texts)
+    narrow: tuple[str, ...] = ()
     if has_own_rule(state.moment, count.what):
         need = "needs an unknown number"
     elif None in count.missing:
@@ -283,10 +294,12 @@ def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = 
     elif not any(count.missing):  # A changed rule or another program has not acted on this count.
         return CountPart(*texts)
     else:
-        need = _missing_words(count)
+        need, narrow = _missing_words(count), _narrow_words(count)
     separator = ", " if state.has_brief_notes else " · "
     return CountPart(
-        *[f"{text}{separator}{need}" for text in texts], f"{title} {need}" if title else need
+        *[f"{text}{separator}{need}" for text in texts],
+        f"{title} {need}" if title else need,
+        *narrow,
     )
 
 
