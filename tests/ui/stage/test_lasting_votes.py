@@ -34,14 +34,14 @@ QUESTION = "```{predict} Why?\n- [x] A\n- [ ] B\n```\n"
 
 
 def drawn_votes(table, room=ROOM):
-    """Return the name that is drawn after “voted” on each card, or an empty text."""
+    """Return the name that is drawn after “voted for” on each card, or an empty text."""
     drawings = [
         draw_look(piece.look, piece.box, LIGHT, FixedTypeface())
         for piece in logs_pieces(table, grid_for(table, room))
         if isinstance(piece.look, HeadLook)
     ]
     return [
-        "".join(part.text.partition("voted ")[2] for part in drawing if isinstance(part, Label))
+        "".join(part.text.partition("voted for ")[2] for part in drawing if isinstance(part, Label))
         for drawing in drawings
     ]
 
@@ -56,7 +56,7 @@ def wrong_votes(moments):
         for row in table.rows:
             host = moment.state.hosts[row.server]
             vote = (host.disk.durable if host.status is CRASHED else host.server).voted_for
-            expected = [f"voted {moment.naming.name(vote)}"] if vote else ["", "no vote"]
+            expected = [f"voted for {moment.naming.name(vote)}"] if vote else ["", "no vote"]
             if table.you in (0, row.server) and row.head.vote not in expected:
                 yield moment.count, row.server, row.head.vote
 
@@ -104,7 +104,7 @@ def test_a_crash_erases_only_a_vote_that_is_not_on_disk(bug, vote):
 
 
 @pytest.mark.parametrize(
-    "change", [{"label": "the slow old server"}, {"vote": "voted " + "n" * 30}]
+    "change", [{"label": "the slow old server"}, {"vote": "voted for " + "n" * 30}]
 )
 def test_if_one_vote_has_no_room_no_card_shows_its_vote(change):
     table = table_at(now(played(ELECTED).world))
@@ -121,7 +121,7 @@ def test_each_card_says_that_a_question_hides_its_vote(detail):
 
 
 def test_a_pointer_to_a_vote_keeps_its_target():
-    step = "# Look\n```{watch}\nhide: voted_for\n```\nSee [the vote](text:S2 voted S1).\n"
+    step = "# Look\n```{watch}\nhide: voted_for\n```\nSee [the vote](text:S2 voted for S1).\n"
     assert start_lesson(step).session.moment.secrecy.shows_votes
 
 

@@ -27,7 +27,7 @@ def test_offers_keep_their_positions_in_every_state_of_a_server(switch):
 
 def test_pointing_builds_a_partition_with_three_sides():
     session = board(COMMITTED)
-    for server, title in ((1, "Isolate S1 with S2"), (3, "Isolate S3 with S5")):
+    for server, title in ((1, "Isolate S1 and S2 together"), (3, "Isolate S3 and S5 together")):
         session.dispatch(actions_of(session, PickedServer(server))[title])
     assert sorted(map(sorted, session.moment.network.groups)) == [[1, 2], [3, 5], [4]]
 
@@ -100,6 +100,6 @@ def test_the_search_takes_an_offer_that_has_no_command(shared_window, qtbot):
     person.click_server(2)
     palette = CommandPalette(COMMANDS, person.window.context)
     person.window.context.open_dialog(palette)
-    qtbot.keyClicks(palette.line, "isolate s2 with s4")
+    qtbot.keyClicks(palette.line, "isolate s2 and s4")
     palette.line.returnPressed.emit()
     assert {2, 4} in person.state.network.groups

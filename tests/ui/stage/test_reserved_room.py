@@ -186,7 +186,7 @@ def test_all_followers_show_their_indexes(stage: Stage):
 
 def test_a_leader_counts_its_copies_in_words(stage: Stage):
     show_last(stage, slide_of(BOOKED, 'request "book Bob" to S1 from C2'))
-    assert stage.logs.table.rows[0].note.lines == ("entry 2 needs 1 more confirmation",)
+    assert stage.logs.table.rows[0].note.lines == ("entry 2 needs 1 more acknowledgment",)
 
 
 def test_the_key_does_not_explain_heartbeats(stage: Stage):
@@ -223,12 +223,12 @@ def test_the_cards_of_a_what_if_can_be_read_from_the_last_row():
 
 
 def test_the_stop_that_introduces_sessions_draws_one(stage: Stage):
-    next(stops(stage, titled("Bob asks a new leader")))
+    next(stops(stage, titled("Bob retries with a new leader")))
     assert SessionsLook in [type(piece.look) for piece in stage.logs.pieces()]
 
 
 def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage: Stage):
-    slide = titled("Reserve: An election in joint consensus")
+    slide = titled("Backup: An election during joint consensus")
     states = (stage._state for _ in stops(stage, slide))
     tallies = [[*tallies_at(state.moment, state.cluster.hosts.values())] for state in states]
     assert [[row.label for row in tally.rows] for (tally,) in tallies[1:3]] == [["old", "new"]] * 2
@@ -236,7 +236,7 @@ def test_a_joint_election_has_both_tallies_at_its_question_and_its_answer(stage:
 
 def test_the_question_about_a_repeated_request_keeps_the_serial_numbers(stage: Stage):
     decide = "```{decide}\n  message: AppendEntriesResponse S3 -> S2\n  decision: execute\n  ```"
-    text = re.sub(r"(?s)```{predict}.*?```", decide, titled("Bob asks a new leader").text)
+    text = re.sub(r"(?s)```{predict}.*?```", decide, titled("Bob retries with a new leader").text)
     (slide,) = read_plan(f"---\ntitle: A\n---\n{text}".encode()).slides
     asked = (stage.logs.pieces() for _ in stops(stage, slide) if stage.logs.table.you)
     assert {piece.look.serial for piece in next(asked) if piece.entry} == {"Bob·1"}
@@ -258,7 +258,7 @@ def test_one_seat_needs_less_room_than_two(stage: Stage):
 
 
 def test_the_ring_gives_way_to_cards_with_tiny_text(stage: Stage):
-    show_last(stage, titled("Reserve: An election in joint consensus"))
+    show_last(stage, titled("Backup: An election during joint consensus"))
     assert stage.logs.grid.shape.small >= stage.logs.grid.room.least
 
 

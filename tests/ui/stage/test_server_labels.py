@@ -57,13 +57,13 @@ def test_spaces_and_capitals_of_a_line_do_not_matter():
 @pytest.mark.parametrize(
     ("labels", "offset", "cause"),
     [
-        ("", -1, "a line for each server"),
-        ("the voter", 0, "a line for each server"),
+        ("", -1, "one line per server"),
+        ("the voter", 0, "one line per server"),
         ("S6: L", 0, "unknown server “S6”"),
         ("S1:", 0, "empty"),
         ("S1: \u200b", 0, "empty"),
         ("S1: a\u202eb", 0, "202E"),
-        ("S1: the voter of the leader", 0, "at most 16"),
+        ("S1: the voter of the leader", 0, "the limit is 16"),
         ("S1: L\ns1: M", 1, "two labels"),
         ("S1: L\n```\n```{labels}\nS2: M", 2, "already has"),
     ],

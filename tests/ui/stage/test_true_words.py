@@ -70,7 +70,7 @@ def test_only_joint_consensus_has_old_voters():
 
 def test_an_entry_names_its_unsaved_copies():
     script = f"cluster 2; {LED}; request x=1 to S1; until S2.last_log_index == 2"
-    assert rows(script, PickedEntry(1, 2, 1))["stored on"] == "S1 and S2 (unsaved on S2)"
+    assert rows(script, PickedEntry(1, 2, 1))["stored on"] == "S1 and S2 (only in memory on S2)"
 
 
 def test_a_joint_count_says_that_it_counts_confirmations():
@@ -115,12 +115,12 @@ def test_a_side_says_that_it_counts_only_running_voters():
 def test_a_leader_counts_what_new_servers_have_confirmed_and_not_what_they_have():
     decisions = filter(None, map(decision_at, moments(after(JOINT))))
     steps = [step for it in decisions for step in it.steps if step.rule == "has_caught_up"]
-    assert steps[0].phrase.text == "new servers confirmed up to #0, need #2"
+    assert steps[0].phrase.text == "new servers acknowledged up to #0 and need #2"
 
 
 def test_a_compacted_entry_is_only_covered_by_a_snapshot():
     found = rows(f"cluster 2; {LED}; compact S1; run 10ms", PickedEntry(1, 1, 1))
-    assert found["stored on"] == "S2; covered by a snapshot on S1"
+    assert found["stored on"] == "S2, and in a snapshot on S1"
     assert found["on S1's disk"] == "only as part of a snapshot"
 
 

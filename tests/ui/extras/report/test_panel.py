@@ -72,13 +72,13 @@ def test_the_panel_opens_with_the_logs(person: Person, tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_a_click_on_a_sentence_goes_to_its_moment(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
-    click(person, row_with(person, "n2 became the leader of term 3 with"))
+    click(person, row_with(person, "n2 became leader of term 3 with"))
     assert person.leader().server.current_term == 3
 
 
 def test_a_click_on_a_sentence_selects_its_server(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
-    click(person, row_with(person, "n2 became the leader of term 3 with"))
+    click(person, row_with(person, "n2 became leader of term 3 with"))
     assert person.selected_server() == 2
 
 
@@ -102,7 +102,7 @@ def test_the_list_selects_the_sentence_at_the_displayed_time(
 
 def test_a_statement_leads_to_each_of_its_lines(person: Person, tmp_path: Path) -> None:
     open_logs(person, tmp_path)
-    click(person, row_with(person, "n2 became the leader of term 3 with"))
+    click(person, row_with(person, "n2 became leader of term 3 with"))
     lines = panel(person).lines
     for at in range(1, lines.model().rowCount()):
         index = lines.model().index(at, 0)
@@ -162,7 +162,7 @@ def test_a_compressed_log_is_opened(person: Person, tmp_path: Path) -> None:
     packed = tmp_path / "n1.log.gz"
     packed.write_bytes(gzip.compress(path.read_bytes()))
     assert person.drop(packed)
-    assert row_with(person, "n1 became the leader")
+    assert row_with(person, "n1 became leader")
 
 
 def test_a_dropped_folder_is_opened(person: Person, tmp_path: Path) -> None:

@@ -125,7 +125,7 @@ def test_beside_raft_a_step_is_one_move_on_both_sides(person):
     for _ in range(3):
         person.window.controller.step()
     person.window.controller.step_back()
-    assert notes(person) == ["Move 2 of 7: Ann books at S1."] * 2
+    assert notes(person) == ["Move 2 of 7: Ann books with S1."] * 2
 
 
 @pytest.mark.long
@@ -135,7 +135,7 @@ def test_beside_raft_only_the_changed_rule_does_harm(person):
         person.window.controller.step()
     left, right = map(person.window.controller.comparing.beside.cursor, (Side.LEFT, Side.RIGHT))
     assert (bool(left.violations), right.violations, right.branch.name) == (True, [], "Raft")
-    assert notes(person)[1].startswith("Move 7 of 7 is impossible: S3 is not a leader")
+    assert notes(person)[1].startswith("Move 7 of 7 isn't possible: S3 isn't a leader")
 
 
 def test_the_page_shows_the_solution_of_a_level_only_on_request(person):

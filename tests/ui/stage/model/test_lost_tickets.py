@@ -62,7 +62,7 @@ def test_a_deletion_after_the_commit_term_has_fallen_tears_the_ticket():
 @pytest.mark.parametrize(
     ("moves", "verb"),
     [
-        ("", "leads"),
+        ("", "is leading"),
         ("crash S5", "led"),
         ("elect S3 with S4 S5", "led"),
         ("elect S3 with S4 S5; copy S3 -> S5; elect S5 with S3 S4", "led"),

@@ -38,7 +38,7 @@ def shows(person, text):
 
 
 def test_the_caption_tells_of_the_lost_result(person):
-    assert shows(person, "without a result can only wait")
+    assert shows(person, "Without a result, a client can only wait")
 
 
 def test_the_lost_result_has_a_cross(person):

@@ -360,7 +360,7 @@ def test_in_a_partition_a_client_names_its_server_instead_of_having_a_line(group
     shown = picture(seen, size=(320, 540))
     assert not shown.links
     shortest = [min(sign.client.statuses, key=len) for sign in shown.clients]
-    assert shortest == [f"S{server}" for server in asked]
+    assert shortest == [f"→ S{server}" for server in asked]
 
 
 def test_clients_keep_their_places_in_a_partition() -> None:

@@ -1,5 +1,7 @@
 """A note gives the recorded reason, and says only what the rows beside it show."""
 
+import re
+
 import attrs
 import pytest
 
@@ -122,4 +124,4 @@ def test_every_view_takes_the_role_of_a_server_from_its_own_log():
         summary(moment),
         host_line(world.hosts[4], world.history),
     )
-    assert [text for text in texts if "not a member" not in str(text)] == []
+    assert [text for text in texts if not re.search("(not|isn't) a member", str(text))] == []

@@ -69,7 +69,7 @@ def notes_in(world):
 
 
 def test_with_the_clock_a_voter_gives_its_reason():
-    assert ("✓ votes for S1", "last term 3 > my 2") in notes_in(repair())
+    assert ("✓ votes for S1", "S1's last term is higher (3 vs. 2)") in notes_in(repair())
 
 
 def test_a_candidate_counts_its_votes():
@@ -79,7 +79,7 @@ def test_a_candidate_counts_its_votes():
 def test_under_a_condition_for_commits_a_leader_names_no_majority():
     world = led_by(variants=("commits: copies == servers",))
     lines = {line for note in notes_in(world) for line in note}
-    assert "#1 confirmed by S1 · needs 4 more" in lines
+    assert "#1 acknowledged by S1 · needs 4 more" in lines
 
 
 def test_a_server_says_that_it_is_saving_until_its_entry_is_on_disk():
@@ -272,7 +272,7 @@ def test_the_words_of_an_entry_name_the_servers_that_know_its_commit():
 
 def test_the_words_of_a_conflicting_entry_name_the_leader():
     moment = next(moment for moment in moments(repair()) if table_at(moment).rows[0].head.is_leader)
-    named = ["The leader S1 has" in words_at(moment, 2, index) for index in (2, 3)]
+    named = ["The leader, S1, has" in words_at(moment, 2, index) for index in (2, 3)]
     assert named == [False, True]
 
 
