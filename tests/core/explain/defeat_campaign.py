@@ -54,7 +54,7 @@ AFTER_RESTARTS = (*NOW, acts.Restart, acts.Resume)
 AFTER_REPAIRS = (*AFTER_RESTARTS, acts.Heal)
 
 DEFEAT = re.compile(
-    r"S(\d+) can't win(?: term (\d+))?((?: right)? now)?(?: without (.*?) because)?"
+    r"S(\d+) can't (?:[^.]*, so it can't )?win(?: term (\d+))?((?: right)? now)?(?: without (.*?) because)?"
 )
 
 

@@ -76,6 +76,7 @@ def test_no_sentence_rules_out_a_later_win(cluster, moves, later, winner):
     [
         ("S1 can't win now", (campaign.NOW, 0, set())),
         ("S1 can't win right now.", (campaign.NOW, 0, set())),
+        ("S1 can't reach a majority, so it can't win right now.", (campaign.NOW, 0, set())),
         ("S1 can't win term 2 without S3 because S2 voted no.", ((acts.Action,), 2, {3})),
     ],
 )

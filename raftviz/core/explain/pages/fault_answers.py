@@ -202,7 +202,7 @@ def _summary(fault: PastFault, kinds: dict[_MessageNoun, list[StoppedMessage]]) 
         parts.append(past.say("{verb} {me}'s " + work, verb=verb, me=leader.id))
     cuts = _new_cuts(past, fault.number)
     if len(cuts) == 1 and not past.network_after(fault.number).is_cut(*reversed(cuts[0])):
-        parts.append(past.say("affected messages in only one direction"))
+        parts.append(past.say("was one-way"))
     if messages:
         amounts, news = enumerated(_amount(*kind) for kind in kinds.items()), NOTHING_SAID
         if not fault.is_complete:
@@ -246,7 +246,7 @@ def _server_effects(fault: PastFault) -> Iterator[FaultEffect]:
             and states_rules(past)
             and host.server.commit_index > host.server.log.snapshot_index
         ):
-            template = "{me} kept its log but forgot which entries were <committed>. Those entries are still committed."
+            template = "{me} kept its log but forgot which entries are <committed>, though they stay committed."
             rank, text = EffectRank.FORGOTTEN, past.say(template, me=host.id)
         yield FaultEffect(rank, text, (fault.number,))
     if fault.stopped_host or not (fault.messages and fault.is_complete):

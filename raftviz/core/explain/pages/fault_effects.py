@@ -138,7 +138,7 @@ def _one_way(fault: PastFault, then: RunPast, leader: int) -> Iterator[FaultEffe
             if is_calm and leader_heard(then, reset) == leader:
                 heard[server] = reset
     if any(stopped.flight.source in heard for stopped in fault.messages):
-        template = "{leader}'s <heartbeats> still reached {all}, so {all} didn't time out."
+        template = "{leader}'s <heartbeats> kept {all} from timing out."
         text = then.say(template, leader=leader, all=then.moment.naming.mentions(heard))
         yield FaultEffect(EffectRank.ONE_WAY, text, tuple(heard.values()), why.HEAR_HEARTBEAT)
 

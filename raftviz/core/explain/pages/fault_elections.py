@@ -75,8 +75,8 @@ def timer_effects(fault: PastFault) -> Iterator[FaultEffect]:
         has_run = not is_stopped and first.host.timer_us < NEVER
         if has_run and past.when(first.end) and past.when(first.missed):
             template = (
-                "{me} heard from {leader} again{when}, after {gap} ms of silence. That was before its "
-                "{timeout} ms <election> <timeout> expired."
+                "{me} heard from {leader} again{when} after {gap} ms of silence, so its "
+                "{timeout} ms <election> <timeout> didn't expire."
             )
         end_us = past.record(first.end).time_us
         text = _say_timer(past, first, template, end_us, past.when(first.end))
@@ -181,7 +181,7 @@ def _timeout_effects(fault: PastFault, silence: _Silence) -> Iterator[FaultEffec
     also, others = with_other_actions(fault, [*losses, stop])
     won, down = _next_win(fault, silence), past.first_after(("role", leader), silence.missed)
     winner = past.record(won).part if won >= 0 else 0
-    template = "{me} didn't get a <heartbeat> in time{also}, so it timed out{when}"
+    template = "With no <heartbeats> arriving{also}, {me} timed out{when}"
     events = [end, silence.missed]
     because = past.record(down).find(why.STEP_DOWN) if down > end and winner != me else None
     series = attempts(past.as_of(down), me) if because and because.values.get("other") == me else []
@@ -227,7 +227,7 @@ def _election(
 ) -> FaultEffect:
     me, since = past.record(won).part, past.as_of(won).leader_since(old_leader)
     if refusals and (loser := refusals[0].sender) != me:
-        template = "{other}'s log was behind, so {all} refused to <vote> for it, and {me} won <term> {term}."
+        template = "{other}'s log was behind, so {all} <voted> no, and {me} won <term> {term}."
         voters = past.moment.naming.mentions(it.receiver for it in refusals)
         text = past.say(template, all=voters, other=loser, me=me, term=term)
         return FaultEffect(EffectRank.ELECTION, text, (won, refusals[0].arrived), why.WIN_ELECTION)

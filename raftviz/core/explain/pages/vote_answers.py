@@ -325,7 +325,7 @@ def no_leader(past: RunPast) -> WhyAnswer:
 
     me = max(calls, key=promise)
     tally = _tally(past, me, calls[me], is_over=False)
-    template = "no <candidate> has won yet, and {tally}" if calls[me].count else "{tally}"
+    template = "nobody has won yet, and {tally}" if calls[me].count else "{tally}"
     fact = tell(past, template, tally=tally)
     if timing := timing_cause(past):
         return page(fact, timing, _last_leader(past), rule=why.START_ELECTION, roll_call=calls[me])

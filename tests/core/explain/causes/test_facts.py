@@ -1,5 +1,7 @@
 """Tests that explanations do not reveal a hidden bug while a student searches for it."""
 
+import re
+
 import pytest
 
 from raftviz.core.explain.events.outcomes import headline
@@ -31,4 +33,4 @@ def test_the_explanation_of_an_event_does_not_reveal_the_hidden_bug(
             headline(record, STANDARD_NAMING).sentence,
             *(reason_sentence(because) for because in record.because),
         )
-        assert not any("because" in text or "although" in text for text in texts)
+        assert not any(re.search("because|, so |even though", text) for text in texts)

@@ -28,7 +28,9 @@ def is_cause(setting, actions, reason):
             causality = CausalityIndex(world.history, world.branch)
             page = as_text(ask_why(causality, moment_of(world), PickedEvent(len(world.branch) - 1)))
             # A page with a roll call can tell the difference below its diagram, where it cites no event.
-            return number in cited_events(page) or " differs: " in str(page.what_follows)
+            return number in cited_events(page) or " is set up differently: " in str(
+                page.what_follows
+            )
         world.step()
     raise AssertionError(reason)
 

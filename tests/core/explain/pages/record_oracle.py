@@ -12,11 +12,20 @@ from raftviz.raft import messages as raft
 from raftviz.raft import reasons as why
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 
-NAMED_FAULT = re.compile(
-    r"[Yy]our (crash|pause|cut|partition|drop|hold|delay)e?s?(?: of S\d| S\d . S\d)? (?:at|from) ([\d,]+)"
+NAMED_FAULTS = tuple(
+    rf"{fault} (?:at |\()(\d[\d,]*)"
+    for fault in (
+        r"[Yy]our “(Cut|Drop|Hold|Delay)” actions?(?: on S\d . S\d)?",
+        r"(?:S\d's|[Yy]our) (crash|pause)(?:e?s of S\d)?",
+        r"[Yy]ou (crash)ed S\d",
+        r"(partition)s? you created",
+    )
 )
-WOULD_GRANT = re.compile(r"Raft would have granted the (?:repeated )?request that (.*) refused")
-TALLY = re.compile(r"(\d+) of the (\d+) needed")
+"""The wordings of a fault. The groups are its kind and its time."""
+
+WOULD_GRANT = re.compile(r"Raft would have granted the (?:duplicate )?request that (.*) refused")
+TALLY = re.compile(r"(\d+) of the (\d+) (?:required copies|copies it needs|(?:pre-)?votes it need)")
+ABOUT_VOTES = re.compile(r"hasn't S\d won|didn't S\d win|no leader")
 
 
 class RecordOracle:
@@ -82,9 +91,11 @@ class RecordOracle:
         text = " ".join(str(sentence.text) for sentence in answer.sentences)
         listed = [at for at in {*answer.blamed, subject_event} if at >= 0 and self.act(at)]
         times = [(self.act(at).word, self.records[at].time_us / 1000) for at in listed]
-        for word, number in NAMED_FAULT.findall(text):
+        for word, number in (it for fault in NAMED_FAULTS for it in re.findall(fault, text)):
             named_ms = int(number.replace(",", ""))
-            if not any(word == done and abs(named_ms - at_ms) <= 1 for done, at_ms in times):
+            if not any(
+                word.lower() == done and abs(named_ms - at_ms) <= 1 for done, at_ms in times
+            ):
                 yield f"the {word} at {number} ms is not among the blamed actions"
         count = answer.roll_call and answer.roll_call.count
         for has, needs in TALLY.findall(text) if count else ():
@@ -146,7 +157,7 @@ class RecordOracle:
         count = roll_call.count
         last = max((at for line in roll_call.lines for at in line.events), default=0)
         for line in roll_call.lines:
-            if line.fate is Fate.COUNTED or "its response" in str(line.text):
+            if line.fate is Fate.COUNTED or re.search("(its|'s) response", str(line.text)):
                 continue
             if count.what is Counted.VOTES:
                 asked = self.received(roll_call, line, raft.RequestVoteRequest)
@@ -200,7 +211,7 @@ class RecordOracle:
                 )
             )
         }
-        is_about_votes = re.search("not won|not win|no leader", str(answer.question))
+        is_about_votes = ABOUT_VOTES.search(str(answer.question))
         if named - wrong or (is_about_votes and wrong - named):
             yield f"Raft would have voted on {sorted(wrong)}, but the page names {sorted(named)}"
 
@@ -277,7 +288,7 @@ class RecordOracle:
             Fate.ON_ITS_WAY: lambda: self.is_pending(line),
             Fate.BEING_SAVED: lambda: self.has_saved(line),
             Fate.NEVER_SENT: lambda: (
-                not losses or any(map(_is_pause, records)) or "was not sent" in str(line.text)
+                not losses or any(map(_is_pause, records)) or "wasn't sent" in str(line.text)
             ),
             Fate.UNKNOWN: lambda: self.moment.history.is_recording,
         }[line.fate]()

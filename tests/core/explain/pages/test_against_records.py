@@ -1,5 +1,6 @@
 """Each page of Why? agrees with the raw records: its tally, its fates and its blames. It is also short."""
 
+from itertools import chain
 from random import Random
 
 import attrs
@@ -19,7 +20,13 @@ from raftviz.core.sim.units import ms
 from raftviz.raft.cluster import Options
 from raftviz.raft.messages import message_name
 from raftviz.raft.sentences import say
-from tests.core.explain.pages.record_oracle import NAMED_FAULT, TALLY, RecordOracle
+from tests.core.explain.pages.record_oracle import (
+    ABOUT_VOTES,
+    NAMED_FAULTS,
+    TALLY,
+    WOULD_GRANT,
+    RecordOracle,
+)
 from tests.core.explain.pages.scripted_pasts import last_action, past_of
 from tests.core.sim.worlds import a_world, do, run
 from tests.unmatched_patterns import unmatched
@@ -221,16 +228,25 @@ def test_the_oracle_rejects_a_fault_that_is_only_near(script, roll_call_of, near
     assert f"event {action} has stopped no message of the page" in oracle.faults_of(wrong)
 
 
+WRONG_REFUSAL = (
+    "cluster 3 seed=1 disk=0ms; variant repeated_vote_refused; crash S3; timeout S1; "
+    "duplicate RequestVote S1 -> S2; deliver RequestVote S1 -> S2; "
+    "drop RequestVoteResponse S2 -> S1; run 60ms"
+)
+
+
 @pytest.mark.slow
 def test_each_pattern_of_the_oracle_matches_a_checked_sentence():
+    random_pasts = (past for kind in KINDS for past in pasts(kind, 1))
     sentences = (
-        str(sentence.text)
-        for kind in KINDS
-        for past in pasts(kind, 1)
+        str(text)
+        for past in chain([past_of(WRONG_REFUSAL)], random_pasts)
         for question in all_questions(past.index, past.moment)
         for sentence in answer_for(past.index, past.moment, question.subject, None).sentences
+        for text in (question.title, sentence.text)
     )
-    assert unmatched([NAMED_FAULT.pattern, TALLY.pattern], sentences) == []
+    patterns = [*NAMED_FAULTS, TALLY.pattern, ABOUT_VOTES.pattern, WOULD_GRANT.pattern]
+    assert unmatched(patterns, sentences) == []
 
 
 def test_the_oracle_rejects_a_wrong_fate_and_a_wrong_tally():

@@ -136,5 +136,5 @@ def test_a_past_attempt_names_the_stopped_copies_although_they_were_sent_again()
         "request book Bob to S1 wait from C1; run 840ms; heal; run 300ms; wake C1; run 400ms"
     )
     assert str(ask(past, RESULT).steps[0].text).endswith(
-        "you created blocked the messages to S2, S3, S4 and S5"
+        "the partition you created blocked the messages to S2, S3, S4 and S5"
     )

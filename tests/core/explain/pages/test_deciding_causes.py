@@ -1,5 +1,7 @@
 """A page names the fault or the setting that decided, and not one that is only near."""
 
+import re
+
 import pytest
 
 from raftviz.core.explain.causes.blames import action_words
@@ -55,7 +57,9 @@ def test_a_short_answer_keeps_the_fault_that_prevented_the_majority():
         f"{LED}; crash S1; timeout S5; run 800ms; partition S1 S5 | S2 S3 S4; run 600ms; "
         "request book Kim to S5 wait from C1; run 100ms; heal; run 5ms"
     )
-    assert ") blocked the messages to S2, S3 and S4" in text_of(script, "be deleted")
+    assert re.search(
+        r"partition .* blocked the messages to S2, S3 and S4", text_of(script, "be deleted")
+    )
 
 
 def test_a_short_summary_keeps_two_faults_that_decide_only_together():
@@ -69,7 +73,7 @@ def test_a_crash_decides_if_the_copies_that_were_not_stopped_were_enough():
         f"cluster 3 {SEATS}; timeout S1; until leader; run 110ms; request book Ann to S1 wait from C1; "
         "until S1.last_log_index == 2; run 2ms; drop AppendEntries S1 -> S2; run 3ms; crash S1; run 80ms"
     )
-    assert "came before S1 had counted enough copies" in text_of(script, "not committed")
+    assert "before it could count enough copies" in text_of(script, "isn't Ann's booking committed")
 
 
 def test_a_step_down_names_the_partition_in_which_the_higher_term_began():
@@ -87,20 +91,20 @@ def test_a_rising_term_names_the_cuts_and_not_refusals_that_never_arrived():
     )
     text = text_of(script, "keep rising")
     assert (
-        "Cut” action on S1 → S3" in text,
-        "Cut” action on S2 → S3" in text,
-        "refused" in text,
+        "“Cut” action on S1 → S3" in text,
+        "“Cut” action on S2 → S3" in text,
+        "refused" in text or "voted no" in text,
     ) == (True, True, False)
 
 
 def test_a_missing_entry_names_the_crash_that_lost_the_awaited_message():
-    text = text_of(LOST_COPY, "Why does S1 lack")
-    assert "crash of S1" in text
-    assert "tries again at a later heartbeat" in text
+    text = text_of(LOST_COPY, "Why is S1 missing")
+    assert "S1's crash" in text
+    assert "will retry with a later heartbeat" in text
 
 
 def test_a_missing_entry_cites_the_rule_that_sends_entries():
-    assert answer_to(LOST_COPY, "Why does S1 lack").rule == "send-entries"
+    assert answer_to(LOST_COPY, "Why is S1 missing").rule == "send-entries"
 
 
 def test_a_win_names_the_refusal_that_a_bug_counted():
@@ -132,7 +136,7 @@ def test_a_missing_leader_names_the_setting_with_its_numbers(script, sentence):
 
 def test_latency_is_not_blamed_if_no_majority_runs():
     script = f"cluster 5 {SEATS}; latency 200..250ms; crash S1; crash S2; crash S3; run 1500ms"
-    assert "The network takes" not in text_of(script, NO_LEADER)
+    assert "A vote takes" not in text_of(script, NO_LEADER)
 
 
 def test_slow_heartbeats_are_not_blamed_if_the_leader_crashed():
@@ -150,7 +154,7 @@ def test_a_read_that_is_in_no_log_does_not_cite_the_rule_about_commits():
         "cluster 3 reads=index; timeout S1; run 200ms; partition S2; request get x to S2 wait from C1; "
         "run 400ms"
     )
-    assert answer_to(script, "still wait").rule == ""
+    assert answer_to(script, "still waiting").rule == ""
 
 
 def test_an_answered_read_cites_the_rule_that_confirms_the_leader():
@@ -158,10 +162,10 @@ def test_an_answered_read_cites_the_rule_that_confirms_the_leader():
     assert answer_to(script, "How did C1").rule == "confirm-leader"
 
 
-@pytest.mark.parametrize("title", ["booking not committed", "Why does Ann still wait"])
+@pytest.mark.parametrize("title", ["booking committed", "Why is Ann still waiting"])
 def test_a_follower_that_stores_the_entry_is_missing_because_of_its_response(title):
     answer = answer_to(f"{LOST_RESPONSES}; run 120ms", title)
-    assert "stopped the responses from S2 and S3" in str(answer.sentences[1].text)
+    assert "blocked the responses from S2 and S3" in str(answer.sentences[1].text)
     assert str(answer.roll_call.lines[1].text) == "S2 stored entry 2, but its response was lost"
 
 
@@ -177,30 +181,30 @@ def test_a_retry_says_that_the_response_to_the_stored_copy_was_lost():
     assert (line.fate, line.exchanges[0].concerns_response) == (Fate.LOST, True)
 
 
-@pytest.mark.parametrize("title", ["Why has S3 not won", NO_LEADER])
+@pytest.mark.parametrize("title", ["Why hasn't S3 won", NO_LEADER])
 def test_a_crash_is_not_blamed_if_the_refusals_alone_deny_the_majority(title):
     answer = answer_to(IDLE_CRASH, title)
-    assert "less up-to-date" in str(answer.sentences[1].text)
+    assert "log was behind" in str(answer.sentences[1].text)
     assert answer.blamed == ()
     assert [line.server for line in answer.roll_call.lines if line.decides] == [1, 2, 4]
 
 
 def test_a_crash_is_not_blamed_while_enough_requests_are_on_their_way():
     script = "cluster 5 disk=0ms; latency 1ms on S1 <-> S5; crash S5; timeout S1; run 3ms"
-    answer = answer_to(script, "not won")
+    answer = answer_to(script, "hasn't S1 won")
     assert (answer.roll_call.lines[4].fate, answer.blamed) == (Fate.CRASHED, ())
 
 
 def test_of_two_faults_only_the_one_that_denies_the_majority_is_blamed():
     script = "cluster 5 disk=0ms; crash S2; partition S1 S2; timeout S1; run 40ms"
-    assert "crash" not in text_of(script, "not won")
+    assert "crash" not in text_of(script, "hasn't S1 won")
 
 
-@pytest.mark.parametrize("title", ["Why has S1 not won", NO_LEADER])
+@pytest.mark.parametrize("title", ["Why hasn't S1 won", NO_LEADER])
 def test_a_dropped_vote_comes_before_the_refusal_of_the_repeated_request(title):
     _, cause, refusal = (str(it.text) for it in answer_to(LOST_VOTE, title).sentences)
-    assert cause.startswith("Your “Drop")
-    assert refusal == "Crashed servers still count as cluster members."
+    assert cause.startswith("Your “Drop” action")
+    assert refusal == "Raft would have granted the duplicate request that S2 refused."
 
 
 def test_the_line_of_a_dropped_vote_cites_the_vote_and_the_later_refusal():
@@ -233,4 +237,4 @@ def test_a_timeout_during_a_repair_names_the_rejection_that_left_the_timer_runni
 
 
 def test_a_rejected_heartbeat_is_not_said_to_reset_a_timer_that_keeps_running():
-    assert "each resets" not in text_of(f"{LONG_REPAIR}; run 200ms", "Why does S3 start no")
+    assert "each one resets" not in text_of(f"{LONG_REPAIR}; run 200ms", "Why doesn't S3 start")

@@ -1,5 +1,7 @@
 """The answers about leaders, elections and timeouts."""
 
+import re
+
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
@@ -66,7 +68,7 @@ def test_check_quorum_counts_too_few_responses():
 
 def test_cut_off_follower_has_not_waited_long_enough():
     answer, text, _ = ask(LED + "partition S2\nrun 80ms", Kind.NO_TIMEOUT, 2)
-    assert text.startswith("Only ")
+    assert re.match(r"S2's election timeout is \d+ ms, and it has waited \d+ ms so far", text)
     assert answer.what_follows
 
 
@@ -78,7 +80,7 @@ def test_short_partition_causes_no_timeout():
 
 def test_win_names_a_vote_of_an_earlier_term():
     run = "variant stale_response_accepted\ntimeout S1\nrun 20ms\ntimeout S1\nuntil leader"
-    assert "from an earlier term (1" in ask(run, Kind.LEADS, 1)[1]
+    assert "from an earlier term (1)" in ask(run, Kind.LEADS, 1)[1]
 
 
 def test_restarted_server_has_kept_its_vote():
@@ -92,7 +94,7 @@ def test_timeout_blames_the_crash_of_a_leader_that_is_back():
 
 def test_leader_stays_because_the_higher_term_of_a_candidate_is_cut_off():
     _, text, blamed = ask(LED + "partition S2\nrun 400ms", Kind.LEADS, 1, place=0)
-    assert "has not learned of S2's term" in text
+    assert "hasn't seen S2's term" in text
     assert blamed == ["partition"]
 
 
@@ -115,12 +117,12 @@ SPLIT = "run 100ms; partition S1; timeout S2; timeout S3; run 60ms; timeout S2; 
 
 
 def test_list_asks_about_the_latest_election_that_refusals_decided():
-    assert "already voted" in page_of(3, SPLIT, "Why did S3 not win the election of term 2?")
+    assert "already voted" in page_of(3, SPLIT, "Why didn't S3 win the term 2 election?")
 
 
 def test_win_says_why_the_term_before_had_no_winner():
     text = ask("timeout S1\n" + SPLIT.replace("; ", "\n"), Kind.LEADS, 2)[1]
-    assert "term 2 because S2 and S3 split the vote" in text
+    assert "won term 2 because S2 and S3 split the vote" in text
 
 
 def test_request_on_its_way_gives_no_hope_if_the_voter_has_voted():
@@ -130,9 +132,9 @@ def test_request_on_its_way_gives_no_hope_if_the_voter_has_voted():
 
 def test_last_leader_stepped_down_for_a_server_that_was_cut_off():
     run = LED + "partition S2\nrequest x=1 to S1\nrun 60ms\nheal\ntimeout S2\nrun 40ms"
-    assert "S1, stepped down when it saw S2's higher term" in ask(run, Kind.NO_LEADER)[1]
+    assert "leader, S1, stepped down when it saw S2's higher term" in ask(run, Kind.NO_LEADER)[1]
     run = LED + "cut S1 -> S2\nrequest x=1 to S1\nrun 60ms\ntimeout S2\nrun 40ms"
-    assert "S2 had reached while cut off" in ask(run, Kind.NO_LEADER)[1]
+    assert "higher term S2 had reached while cut off" in ask(run, Kind.NO_LEADER)[1]
 
 
 def test_loser_gave_up_for_the_winner_and_kept_its_vote():

@@ -156,7 +156,11 @@ def test_a_sentence_does_not_capitalize_a_command():
 @pytest.mark.slow
 def test_a_bug_in_voting_is_not_blamed_for_what_a_follower_learns():
     past = past_of(faulty_run(4, "variant-on vote_not_persisted").at())
-    assert not [text(answer) for _, answer in about_events(past) if "The cause" in text(answer)]
+    assert not [
+        text(answer)
+        for _, answer in about_events(past)
+        if "This happened because of" in text(answer)
+    ]
 
 
 def test_a_crashed_server_has_a_question_about_the_commit_that_it_forgot():
@@ -211,7 +215,7 @@ def test_a_doomed_entry_names_the_other_entry_of_its_request():
 def test_an_unknown_commit_waits_for_the_no_op_of_the_next_leader():
     past = after(WRITE, "until S1.commit_index >= 2", "crash S1", "until leader", cluster="5")
     answer = ask(past, QuestionKind.UNKNOWN_COMMIT)
-    assert ", has to commit its own no-op first." in told(answer)
+    assert "has to commit its own no-op first." in told(answer)
     assert "S1 stopped sending heartbeats to S2" in [
         str(line.text) for line in answer.roll_call.lines
     ]

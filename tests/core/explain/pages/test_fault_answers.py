@@ -37,27 +37,27 @@ def latest(cluster, script):
 
 def test_a_cut_from_the_leader_leads_to_a_timeout_and_another_leader():
     words = latest("3 seed=1", "cut S1 -> S2; run 400ms")
-    assert "so it timed out" in words
-    assert "S2 committed entry 2" in words
+    assert "S2 timed out" in words
+    assert "S2 then won term 2" in words
     assert "S1 stepped down" in words
 
 
 def test_a_cut_towards_the_leader_lets_heartbeats_through():
     words = latest("3 seed=1", "cut S2 -> S1; run 400ms")
-    assert "heartbeats still reached S2" in words
+    assert "heartbeats kept S2 from timing out" in words
     assert "could still reach S3" in words
 
 
 def test_a_leader_without_responses_stays_and_both_cuts_are_blamed():
     script = "timeout S1; run 120ms; cut S2 -> S1; run 100ms; cut S3 -> S1; run 400ms"
     page = pages_of(past_of("3 seed=1", script))[0]
-    assert "do not step down" in words_of(page)
+    assert "doesn't make a leader step down" in words_of(page)
     assert len(page.blamed) == 2
 
 
 def test_check_quorum_ends_a_leader_without_responses():
     words = latest("2 seed=1 check_quorum=on", "cut S2 -> S1; run 700ms")
-    assert "do not step down" not in words
+    assert "doesn't make a leader step down" not in words
     assert "CheckQuorum made it step down" in words
 
 
@@ -67,7 +67,7 @@ def test_a_recent_partition_gives_the_numbers_of_the_timer():
 
 def test_a_short_partition_ends_before_the_timeout():
     words = latest("3 seed=1", "partition S2 | S1 S3; run 50ms; heal; run 400ms")
-    assert "did not expire" in words
+    assert "election timeout didn't expire" in words
 
 
 def test_a_later_crash_of_the_leader_is_no_effect_of_a_short_partition():
@@ -137,7 +137,7 @@ def test_pages_of_random_runs_are_short_and_blame_only_causes_of_their_events(op
 def test_a_paused_follower_is_not_said_to_have_a_longer_timeout():
     words = latest("3 seed=1", "pause S2; run 400ms; resume S2; run 50ms")
     assert "held back" in words
-    assert "did not expire" not in words
+    assert "election timeout didn't expire" not in words
 
 
 def test_a_page_on_the_whiteboard_has_no_times():
@@ -150,7 +150,7 @@ def test_a_page_on_the_whiteboard_has_no_times():
 @pytest.mark.parametrize(("before", "is_told"), [("heal", True), ("cut S1 -> S2", False)])
 def test_a_cut_says_whether_the_other_direction_is_open(before, is_told):
     words = latest("3 seed=1", f"{before}; cut S2 -> S1; run 100ms")
-    assert ("only one direction" in words) == is_told
+    assert ("was one-way" in words) == is_told
 
 
 def test_a_healed_cut_between_followers_says_why_it_met_no_message():
@@ -164,26 +164,26 @@ def test_a_needless_confirmation_names_the_majority_and_its_repetition():
     past = past_of("3 seed=1", f"{script}; drop AppendEntriesResponse S2 -> S1; run 200ms")
     words = words_of(pages_of(past)[0])
     assert "had already committed entry 1 using the copies on S1 and S3" in words
-    assert "Another response from S2 confirmed it" in words
+    assert "S2 acknowledged it in another response" in words
 
 
 def test_confirmations_count_as_responses():
     words = latest("3 seed=1", "cut S2 -> S1; run 90ms; request book Ann to S1 from C1; run 200ms")
     assert "responses from S2 to S1" in words
-    assert "confirmation" not in words
+    assert "acknowledgment" not in words
 
 
 def test_a_cut_tells_that_its_candidate_lost_because_of_its_log():
     words = latest("3 seed=1", "cut S1 -> S2; request book Ann to S1 from C1; run 1500ms")
-    assert "refused to vote for S2, because its log was behind" in words
+    assert "S2's log was behind, so S1 and S3 voted no" in words
 
 
 def test_a_cut_tells_that_the_higher_term_deposed_the_leader_and_forced_the_election():
     script = "timeout S1; run 120ms; cut S1 -> S2; request book Ann to S1; run 900ms"
     (page,) = pages_of(past_of("3 seed=1", script))
-    assert "its higher term forced S1" in words_of(page)
+    assert "its higher term forced S1 to step down" in words_of(page)
     assert not [
-        step for step in page.steps if " won " in str(step.text) and "anyway" in str(step.text)
+        step for step in page.steps if " won " in str(step.text) and "Even so" in str(step.text)
     ]
 
 
@@ -194,7 +194,7 @@ def test_the_next_heartbeat_repeats_the_commit_index_of_a_dropped_one():
 
 
 def test_a_crashed_follower_forgets_commits_that_stay():
-    assert "forgot which entries were committed. Those entries are still" in latest(
+    assert "forgot which entries are committed, though they stay committed" in latest(
         "3 seed=1", "crash S2; run 100ms"
     )
 
@@ -207,5 +207,5 @@ def test_a_server_that_only_passed_a_higher_term_on_has_deposed_nobody():
     past = past_of("3 seed=3751", script)
     assert past.record(past.leader_until(2)).event.flight.source == 3
     words = words_of(pages_of(past)[-1])
-    assert "so it timed out" in words
-    assert "deposed" not in words
+    assert "S3 timed out" in words
+    assert "to step down" not in words

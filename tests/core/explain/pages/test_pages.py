@@ -49,13 +49,13 @@ def recordable(page):
     """
 
     def plain(text):
-        text = text.replace("you made", "an action made")
+        text = text.replace("you forced", "a scripted action forced")
         return re.sub(r"\b(?:[Yy]our|The)\b", "the", text).replace(" at random", "")
 
     if page.question.startswith("What did "):
         return plain(page.question), page.event
     texts = [plain(part.text) for part in (*page.sentences, *page.steps)]
-    told = [text for text in texts if "its whole election timeout" not in text]
+    told = [text for text in texts if "its full election timeout" not in text]
     lines = page.roll_call.lines if page.roll_call else ()
     fates = [(line.server, line.fate, plain(line.text), line.decides) for line in lines]
     return plain(page.question), page.event, page.rule, page.compared, page.blamed, told, fates

@@ -215,7 +215,7 @@ def test_neither_an_unsent_copy_is_lost_nor_a_doomed_one_just_on_its_way():
     ("server", "change", "fault"),
     [
         (2, {"fate": Fate.LOST}, "entry 2 was never sent to S2"),
-        (3, {"text": "S3: the copy is still on its way"}, "the message of S3 cannot arrive"),
+        (3, {"text": "The message to S3 is still on its way"}, "the message of S3 cannot arrive"),
     ],
 )
 def test_the_oracle_rejects_a_false_word_about_a_copy(server, change, fault):

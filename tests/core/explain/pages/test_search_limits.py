@@ -33,5 +33,5 @@ def test_a_request_with_copies_that_were_not_examined_is_not_in_the_log_twice():
 def test_an_early_attempt_is_not_blamed_on_a_fault_that_came_after_the_next_attempt():
     steps = answer_to(past_of(MANY_ATTEMPTS), "How did Ann get").steps
     (step,) = (str(step.text) for step in steps if "appended as #2" in str(step.text))
-    assert "your “Cut" in step
+    assert "your “Cut” action" in step
     assert "crash" not in step

@@ -54,7 +54,7 @@ def test_a_client_with_its_result_does_not_wait_for_a_dropped_duplicate():
     past = past_of(
         f"{LED}; request x=1 to S1 from C1; duplicate {request}; hold {request}; run 100ms; drop {request}"
     )
-    assert text_of(past, "your drop") == "It stopped 1 request from C1 to S1."
+    assert text_of(past, "your “Drop” action") == "It blocked 1 request from C1 to S1."
 
 
 def test_a_follower_that_accepts_a_part_of_a_snapshot_has_not_stored_the_entry():
@@ -78,8 +78,8 @@ def test_only_the_latest_of_the_forgotten_commits_is_listed_as_odd():
     past = past_of(
         f"{LED}; request x=1 to S1; run 100ms; request x=2 to S1; run 100ms; crash S2; restart S2"
     )
-    odd = [str(it.title) for it in questions(past, "not know") if it.group is QuestionGroup.ODD]
-    assert odd == ["Why does S2 not know that x=2 is committed?"]
+    odd = [str(it.title) for it in questions(past, "know that") if it.group is QuestionGroup.ODD]
+    assert odd == ["Why doesn't S2 know that x=2 is committed?"]
 
 
 def test_a_commit_names_the_counted_entry_only_if_it_is_a_later_one():
@@ -93,12 +93,12 @@ def test_a_commit_names_the_counted_entry_only_if_it_is_a_later_one():
 
 def test_an_unknown_commit_names_the_fault_that_stopped_the_heartbeat_with_the_news():
     past = past_of(f"{LED}; request x=1 to S1; until S1.commit_index == 2; cut S1 -> S2; run 70ms")
-    assert "stopped S1's heartbeat to S2." in text_of(past, "not know")
+    assert "blocked S1's heartbeat to S2." in text_of(past, "know that")
 
 
 def test_messages_in_both_directions_are_named_by_the_server_that_they_share():
     past = past_of(f"{LED}; partition S1; run 400ms")
-    assert "to and from S1" in text_of(past, "your partition")
+    assert "to and from S1" in text_of(past, "the partition you created")
 
 
 def test_the_order_of_two_bookings_leads_to_the_events_that_appended_them():

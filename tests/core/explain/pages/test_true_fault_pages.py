@@ -34,14 +34,14 @@ def pages(script, start):
 def test_losses_on_other_links_do_not_end_the_search(monkeypatch):
     monkeypatch.setattr(stopped_messages, "_MOST_READ", 5)
     script = "cluster 5 seed=1; timeout S1; run 100ms; partition S5; cut S2 -> S3; run 500ms"
-    (page,) = pages(f"{script}; crash S1; timeout S2; run 100ms", "What did your cut")
-    assert "stopped 1 vote request from S2 to S3" in page
+    (page,) = pages(f"{script}; crash S1; timeout S2; run 100ms", "What did your “Cut” action")
+    assert "blocked 1 vote request from S2 to S3" in page
 
 
 def test_a_search_that_gives_up_says_that_it_does_not_know(monkeypatch):
     monkeypatch.setattr(stopped_messages, "_MOST_READ", 3)
     script = f"{LED}; partition S3; cut S1 -> S3; run 400ms"
-    assert pages(script, "What did your cut") == [
+    assert pages(script, "What did your “Cut” action") == [
         "So many messages were lost that raftviz can't tell which ones this blocked."
     ]
 
@@ -71,13 +71,15 @@ def test_a_message_beyond_the_middle_of_a_blocked_link_arrives():
 def test_a_dropped_heartbeat_is_not_blamed_for_later_responses():
     past = past_of(f"{LED}; cut S3 -> S1; {HEARTBEATS}; drop Heartbeat S1 -> S3; run 400ms")
     page = no_timeout(past, 3)
-    assert "drop" not in words_of(page) + str(page.roll_call.lines[0].cause)
+    assert "Drop" not in words_of(page) + str(page.roll_call.lines[0].cause)
 
 
 def test_the_election_that_deposed_a_leader_is_told_from_an_earlier_timeout():
     script = "cluster 3 machine=seats disk=0ms; timeout S1; until leader; run 60ms; cut S1 -> S3"
-    (page,) = pages(f"{script}; cut S2 -> S3; request book Ann; run 1390ms", "What did your cut S2")
-    assert "its later election in term 7 deposed S2" in page
+    (page,) = pages(
+        f"{script}; cut S2 -> S3; request book Ann; run 1390ms", "What did your “Cut” action on S2"
+    )
+    assert "its later election for term 7 forced S2 to step down" in page
 
 
 def test_a_follower_also_lacks_the_entries_that_were_not_sent():
@@ -101,8 +103,8 @@ def test_a_leader_whose_news_was_forgotten_is_not_said_to_have_sent_none():
         "request x=1 to S1; copy S1 -> S2 but hold request; copy S1 -> S2 S3; copy S1 -> S2; "
         "release AppendEntries S1 -> S2"
     )
-    (page,) = pages(script, "Why do S2 and S3 not know")
-    assert "sent none" not in page
+    (page,) = pages(script, "Why don't S2 and S3 know")
+    assert "hasn't sent one" not in page
 
 
 def test_a_copy_that_a_disk_has_lost_is_not_said_to_be_stored():

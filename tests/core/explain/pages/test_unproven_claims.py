@@ -34,15 +34,20 @@ def words_of(name, start):
 @pytest.mark.parametrize(
     ("name", "question", "proven", "unproven"),
     [
-        ("forced-timeout", "What did your partition", "S4 timed out", "S1 then won"),
-        ("early-step-down", "What did your partition", "S3 then won term 3", "S7 stepped down"),
-        ("commit-without-delay", "What did your partition", "entry 2 anyway", "only later"),
-        ("abandoned-pre-vote", "What did your partition", "S4 has 1 pre-vote", "S1 got only"),
+        ("forced-timeout", "What did the partition", "S4 timed out", "S1 then won"),
+        ("early-step-down", "What did the partition", "S3 then won term 3", "S7 stepped down"),
+        ("commit-without-delay", "What did the partition", "entry 2 anyway", "until later"),
+        ("abandoned-pre-vote", "What did the partition", "S4 has 1 pre-vote", "S1 got only"),
         ("removed-rival", "Why is S3 the leader", "your “Cut” action on S2 ↔ S3", "split"),
-        ("cut-from-new-leader", "Why did S2 start", "blocked S5's heartbeats", "no longer led"),
+        (
+            "cut-from-new-leader",
+            "Why did S2 start",
+            "blocked S5's heartbeats",
+            "no longer the leader",
+        ),
         ("bug-without-effect", "Why is S6 the leader", "the 4 votes", "bug"),
-        ("bug-without-effect", "Why did S3 not win", "only 1 of the 4", "bug"),
-        ("uncommitted-booking", "How did Bob get", "committed bookings", "order of the log"),
+        ("bug-without-effect", "Why didn't S3 win", "only 1 of the 4", "bug"),
+        ("uncommitted-booking", "How did Bob get", "committed bookings", "given out in log order"),
     ],
 )
 def test_a_page_says_only_what_is_proven(name, question, proven, unproven):
@@ -57,7 +62,7 @@ def test_a_page_says_only_what_is_proven(name, question, proven, unproven):
         ("five-violations", "The last 3 of 5 violations:"),
         ("abandoned-pre-vote", "has pre-votes from S4"),
         ("abandoned-pre-vote", "a heartbeat from S3 to S1 (5 times), S2 (3 times)"),
-        ("two-no-ops", "the no-op (#3) and the no-op (#4"),
+        ("two-no-ops", "the no-op (#3) and the no-op (#4)"),
     ],
 )
 def test_the_text_for_a_tutor_is_unambiguous(name, fact):

@@ -34,7 +34,7 @@ def told_losses(lines):
 def text_faults(moment):
     lines = event_lines(moment, 1_000_000)
     text, records = "\n".join(lines), [*moment.branch.records(0, moment.count)]
-    assert "The run is shortened" not in text
+    assert "To keep this short" not in text
     lost = [record.event.flight for record in records if isinstance(record.event, Lost)]
     links = {(it.source, it.target) for it in lost if min(it.source, it.target) > 0}
     if told_losses(lines) != (links, len(lost)):
@@ -77,7 +77,9 @@ def election_faults(moment, records, text):
     }
     if told_votes != votes:
         yield f"votes: {told_votes ^ votes}"
-    told = {int(it.replace(",", "")) for it in re.findall(r"had run for ([\d,]+) ms", text)}
+    told = {
+        int(it.replace(",", "")) for it in re.findall(r"had been running for ([\d,]+) ms", text)
+    }
     if not moment.network.is_whiteboard and not told >= silences.keys():
         yield f"silences: {silences.keys() - told}"
 

@@ -39,7 +39,10 @@ def test_the_run_of_a_learner_fits(name):
         ("overtaken-booking", "If there's no response, Bob will retry in 103 ms."),
         ("split-votes", "In flight: a vote (term 4) from S3 to S1."),
         ("slow-network", "468: Action: set the latency to 200–250 ms."),
-        ("slow-network", "S1 received a vote from S4. S1 ignored a response from the old term 5"),
+        (
+            "slow-network",
+            "S1 received a vote from S4. S1 was already in term 6, so it ignored a stale response from term 5",
+        ),
         ("outdated-candidate", "refused to vote for S2 because S2's log was behind"),
         ("outdated-candidate", "Its timer had been running for 236 ms."),
         ("redirected-to-crash", "last sent to S2. Ann won't retry until I say so."),
@@ -55,7 +58,7 @@ def test_each_action_is_told_with_any_extension_or_bug(name):
     session = play(*RUNS[name])
     actions = len([*session.branch.act_numbers(0, session.count)])
     text = tutor_text(session)
-    assert text.count("Action: ") == actions or "To keep this short, the" in text
+    assert text.count("Action: ") == actions or "To keep this short" in text
     assert "{" not in text
 
 
@@ -85,7 +88,7 @@ def test_another_branch_is_not_told():
 
 def test_the_whiteboard_numbers_its_events():
     text = tutor_text(play("", "whiteboard on; elect S1 with S2"))
-    assert re.search(r"^event \d+: S1 won term 1 with the votes of S1 and S2", text, re.MULTILINE)
+    assert re.search(r"^event \d+: S1 won term 1 with votes from S1 and S2", text, re.MULTILINE)
     assert "expires" not in text.replace("which timers expire", "")
 
 
@@ -94,12 +97,12 @@ def test_a_recording_omits_what_it_lacks():
     session.go_to_end()
     text = tutor_text(session)
     assert "alpha: leader, term 1, voted for alpha.\n" in text
-    assert not re.search("Election timeout|Log of|No bug|No link", text)
+    assert not re.search("Election timeout|Log on|No bug|No link", text)
 
 
 def test_a_long_run_is_shortened_from_its_beginning():
     text = tutor_text(played(f"{ELECTED}crash S5\nrequests every 20ms\nrun 5s"))
-    assert "To keep this short, the" in text
+    assert "To keep this short" in text
     assert "Action: crash S5." in text
     assert len(text.split()) <= MOST_WORDS
 
