@@ -65,7 +65,7 @@ def test_the_menu_of_a_server_contains_only_possible_actions(person: Person) -> 
         menu.close()
         return texts[:4]
 
-    assert offered() == ["Crash S2", "Time out S2 now", "Write to S2", "Read from S2"]
+    assert offered() == ["Crash S2", "Make S2 time out now", "Write to S2", "Read from S2"]
     person.press("P")
     assert offered()[:2] == ["Crash S2", "Resume S2"]
     person.press("K")

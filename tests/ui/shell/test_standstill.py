@@ -26,7 +26,7 @@ def stopped(shared_window):
 def test_the_reason_is_in_the_caption_instead_of_the_status_bar(stopped):
     hint = stopped.window.caption_widget.hint
     assert hint.isVisible()
-    assert "until you act" in hint.text()
+    assert "until you do something" in hint.text()
     assert not stopped.status
 
 

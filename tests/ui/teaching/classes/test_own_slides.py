@@ -231,7 +231,10 @@ class TestShowing:
         (tmp_path / deck.name).unlink()
         press(person, "present-next")
         card = person.window.presenter.title_card
-        assert (card.words.text(), "not in the folder" in card.fault.text()) == ("Logs", True)
+        assert (card.words.text(), "isn't in the class plan's folder" in card.fault.text()) == (
+            "Logs",
+            True,
+        )
         write_deck(tmp_path / deck.name)
         press(person, "present-next")
         assert middle_of(person.window) == BLUE

@@ -73,8 +73,8 @@ def test_saving_says_which_file_is_for_whom(dialog, plan: Path, qtbot) -> None:
     dialog.save_changes()
     question_of(dialog, qtbot).buttons[0].click()
     message = question_of(dialog, qtbot)
-    assert message.question == "Give your students only week.html"
-    assert "Keep week.plan.md" in message.details
+    assert message.question == "Only give your students week.html"
+    assert "Don't share week.plan.md" in message.details
 
 
 @pytest.mark.parametrize("added", ["exercise:may_vote", "mine"])

@@ -96,7 +96,7 @@ def test_a_poll_works_without_its_file(person: Person, plan: Path) -> None:
     plan.with_name("deck.pdf").unlink()
     show = begin(person)
     assert show.awaits_vote
-    assert "not in the folder" in show.cache.problem_of(show.slide)
+    assert "isn't in the class plan's folder" in show.cache.problem_of(show.slide)
     assert [fault.line for fault in check_plan(plan.read_bytes(), set(), plan.parent)] == [13]
 
 

@@ -163,7 +163,7 @@ def test_the_question_dialog_says_what_students_can_read(dialog) -> None:
     dialog.write_question()
     note = dialog.findChild(OwnQuestionDialog).note
     assert note.isVisible()
-    assert "misconception word for word" in note.text()
+    assert "misconception exactly as you write it" in note.text()
 
 
 @pytest.mark.slow
@@ -233,7 +233,7 @@ def test_only_changed_rounds_get_the_current_questions(dialog, questions, kind) 
 def test_the_sample_says_if_the_rounds_are_too_few_for_the_topics(dialog, qtbot, topics):
     quiz = QuizDialog(dialog, quiz_slide(Selection(topics, 1, is_practice=True)), print)
     qtbot.waitUntil(lambda: "<img" in quiz.preview.toHtml(), timeout=60_000)
-    assert ("choose more rounds" in quiz.preview.toPlainText()) == (len(topics) > 1)
+    assert ("you selected" in quiz.preview.toPlainText()) == (len(topics) > 1)
 
 
 @pytest.mark.slow

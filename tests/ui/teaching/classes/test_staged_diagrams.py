@@ -231,7 +231,7 @@ OLD_ENTRY = WRITE + "crash S1\nrestart S1\nelect S1 with S2\ncopy S1 -> S2\n"
     [
         (REPEATED, 1, "result lost"),
         (WRITE + "elect S2 with S3\nwake C1 to S2", 2, "asks again"),
-        (OLD_ENTRY + "request x=2 to S1", 1, "2 copies, but old term"),
+        (OLD_ENTRY + "request x=2 to S1", 1, "2 copies, but earlier term"),
     ],
     ids=["lost result", "other leader", "old entry"],
 )
@@ -252,7 +252,7 @@ def test_a_copy_names_a_sender_without_a_lane():
 
 def test_a_commit_names_its_entry_unless_the_diagram_follows_it():
     marks = marks_after(OLD_ENTRY + "request x=2 to S1\ncopy S1 -> S2", "follow: S1 1")
-    assert "commits x=2: S1, S2 (x=1 with it)" in notes_on(1, marks)
+    assert "commits x=2: S1, S2 (along with x=1)" in notes_on(1, marks)
 
 
 @pytest.mark.parametrize("detail", ["disks", "memory"])

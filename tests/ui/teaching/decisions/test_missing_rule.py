@@ -52,7 +52,7 @@ def joint_commit() -> OpenDecision:
 
 def test_an_early_commit_in_joint_consensus_lacks_the_rule_of_both_lists():
     decision = joint_commit()
-    assert "both lists" in raft_sentence(change_of(decision, max(decision.answers)))
+    assert "both the old and the new" in raft_sentence(change_of(decision, max(decision.answers)))
 
 
 def test_a_decision_in_joint_consensus_names_the_old_voters():

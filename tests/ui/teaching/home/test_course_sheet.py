@@ -36,7 +36,7 @@ def test_a_finished_lesson_shows_its_score(person: Person) -> None:
     store.answered("partitions", first, right=True)
     store.answered("partitions", second, right=False)
     store.step_done("partitions", FINISHED)
-    assert person.home("learn")["partitions"].about.text() == "1 of 2"
+    assert person.home("learn")["partitions"].about.text() == "1/2 correct"
 
 
 def test_a_begun_lesson_shows_its_step(person: Person) -> None:
@@ -89,12 +89,12 @@ def test_with_everything_finished_there_is_no_next_step(person: Person) -> None:
 
 def test_a_case_names_only_the_number_of_the_lesson_that_it_needs(person: Person) -> None:
     case = next(found for found in shipped_summaries() if found.part == CASES)
-    assert person.home(CASES)[case.name].about.text() == "Needs lesson 9"
+    assert person.home(CASES)[case.name].about.text() == "Builds on lesson 9"
 
 
 def test_a_hunt_names_the_lesson_that_it_needs(person: Person) -> None:
     complete_steps(person.window.lessons.progress.store, "two-leaders")
-    assert person.home(CASES)["two-leaders"].about.text().startswith("Needs lesson 11 · ")
+    assert person.home(CASES)["two-leaders"].about.text().startswith("Builds on lesson 11 · ")
 
 
 def test_only_a_begun_hunt_is_listed_below_the_cases(person: Person) -> None:
@@ -120,7 +120,7 @@ def test_home_counts_the_solved_challenges(person: Person) -> None:
     person.home()
     bar = person.window.home.page.sheet.findChild(CourseProgress)
     total = sum(found.is_challenge for found in shipped_summaries())
-    assert bar.accessibleName().endswith(f" · 1 of {total} challenges")
+    assert bar.accessibleName().endswith(f" done\n1 of {total} challenges solved")
 
 
 @pytest.mark.long

@@ -97,7 +97,7 @@ def test_it_is_skipped_only_after_the_lesson_before_it(finished, name, skipped):
 
 
 def test_the_lesson_before_it_says_that_it_is_skipped(person):
-    assert "skips lesson 5" in end_of(person, BEFORE)[1]
+    assert "We'll skip lesson 5" in end_of(person, BEFORE)[1]
 
 
 def test_the_end_of_a_lesson_leads_to_the_practice_of_its_rules(person):

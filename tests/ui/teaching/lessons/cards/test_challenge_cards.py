@@ -50,7 +50,7 @@ def test_another_route_with_the_best_known_count_earns_the_star(person: Person) 
     play(person, *WIN)
     for text in (
         "The wrong rule",
-        "S4 wins term 1 with the vote of S1.",
+        "S4 wins term 1 with a vote from S1.",
         "★ Solved in 2 moves",
         "Best known: 2",
     ):
@@ -150,7 +150,7 @@ def test_a_limit_of_moves_stays_in_view(person: Person, tmp_path: Path) -> None:
     (file := tmp_path / "limit.md").write_text(text, encoding="utf-8")
     assert person.window.lessons.open(str(file))
     play(person, *WIN[:2])
-    assert "Moves: 1 of at most 5." in words(person)
+    assert "Moves: 1 (limit 5)." in words(person)
 
 
 def test_a_further_try_shows_only_the_count_to_beat(person: Person) -> None:

@@ -61,5 +61,5 @@ def test_a_reworded_line_keeps_the_edition():
 
 
 def test_an_empty_line_is_an_error():
-    with pytest.raises(ScriptError, match="needs a text"):
+    with pytest.raises(ScriptError, match="needs some text"):
         read_lesson(LESSON.replace(CLAIMS[0], ""), "proof")

@@ -198,7 +198,7 @@ class TestClosingScreen:
         assert SKIPPED.format(steps="step 1") in self.closing_words(lessons)
 
     def test_it_calls_a_whole_lesson_finished(self, in_step_2) -> None:
-        assert "You have finished" in self.closing_words(in_step_2)
+        assert "You've finished" in self.closing_words(in_step_2)
 
 
 def shown_notice(lessons: LessonController) -> str:
