@@ -87,7 +87,7 @@ def test_a_generated_sentence_never_shrinks_below_the_size_of_a_role(qtbot: QtBo
 
 
 def test_a_reason_without_room_in_the_headline_moves_to_the_quiet_line(qtbot: QtBot) -> None:
-    band = band_with(qtbot, say("S1 stepped down, <because> its term was stale."))
+    band = band_with(qtbot, say("S1 stepped down <because> its term was stale."))
     assert band.headline.words == band.sentence
     band.resize(band.headline.fontMetrics().horizontalAdvance(band.sentence), 80)
     assert (band.headline.words, band.rest.words) == ("S1 stepped down.", "Its term was stale.")
