@@ -178,8 +178,9 @@ def _expected(message, request, moment) -> tuple[str, set[str] | None]:
         case raft.AppendEntriesResponse():
             found = refusal("rejects")
         case raft.RequestVoteResponse() | raft.PreVoteResponse():
-            word = "would vote" if isinstance(message, raft.PreVoteResponse) else "yes"
-            found = ("yes", {word}) if message.vote_granted else refusal("no")
+            is_pre_vote = isinstance(message, raft.PreVoteResponse)
+            words = {"would vote", "I would"} if is_pre_vote else {"yes"}
+            found = ("yes", words) if message.vote_granted else refusal("no")
         case raft.InstallSnapshotResponse():
             found = (
                 refusal("") if is_stale else ("yes", {"snapshot" if message.installed else "part"})

@@ -202,7 +202,7 @@ _PLAIN: dict[type, MessageWords] = {
     raft.RequestVoteRequest: MessageWords("vote for me?", "vote?"),
     raft.RequestVoteResponse: MessageWords("yes", "yes"),
     raft.PreVoteRequest: MessageWords("would you vote?", "pre-vote?"),
-    raft.PreVoteResponse: MessageWords("yes, I would", "would vote"),
+    raft.PreVoteResponse: MessageWords("yes, I would", "I would", long_label="would vote"),
     raft.TimeoutNowRequest: MessageWords("start an election", "time out"),
     raft.ReadIndexRequest: MessageWords("what's committed?", "read index?"),
     raft.ReadIndexResponse: MessageWords("read index", "read index"),

@@ -142,7 +142,7 @@ def message_look(
         size = 1.4 * plan.token if plain.is_routine else max(7.0, 1.4 * plan.token)
         face = token_face(shape, term, plain, size, is_small=True)
         return MessageLook(*link, shape, curve, with_badges(face, is_held=is_held), is_cut)
-    face = _fitting_face(plan, shape, term, words, curve, area)
+    face = _fitting_face(plan, link, shape, term, words, curve, area)
     # Beside an index, “t4” would be the term of that entry. Small tokens have no index.
     term_words = f"term {term}" if tokens_have_words(plan) else f"t{term}"
     # A message on a cut curve never arrives, so its term decides nothing.
@@ -198,17 +198,20 @@ def _has_room(
 
 def _fitting_face(
     plan: RingLayout,
+    link: tuple[Address, Address],
     shape: Shape,
     term: int,
     words: MessageWords,
     curve: LinkCurve,
     area: SideArea | None,
 ) -> MessageFace:
-    """Return the token for which a ring has room. Near the tear, long words could cross it."""
+    """Return the token for which a ring has room. Long words could cross the tear or cover a tally."""
     is_narrow = area is not None and len(area.servers) == 1
     if words.long_label and has_long_labels(plan) and not is_narrow:
         face = token_face(shape, term, replace(words, label=words.long_label), token_font(plan))
-        if area is None or _has_room(plan, curve, face, (), area):
+        rooms = () if area else _expected_tallies(plan, link, shape)
+        taken = [room.grown(0.75 * face.font, 0) for room in rooms if room]
+        if _has_room(plan, curve, face, taken, area):
             return face
     is_small = not tokens_have_words(plan) or (is_narrow and shape == "pre_vote")
     return token_face(shape, term, words, token_font(plan), is_small=is_small)
