@@ -1,6 +1,5 @@
 """The subjects of *Why?*: events, violations, fields and recordings."""
 
-import re
 
 import pytest
 
@@ -44,13 +43,12 @@ def at(world: World, count: int | None = None) -> Moment:
 def recordable(page):
     """Return all of a page that a recording tells too.
 
-    It tells neither who has acted, nor the length of a timeout, nor that a loss was random, nor all that a fault has
+    It tells neither the length of a timeout, nor that a loss was random, nor all that a fault has
     stopped. The cited events differ, because it does not tell in which event a message that waits for the disk was made.
     """
 
     def plain(text):
-        text = text.replace("you forced", "a scripted action forced")
-        return re.sub(r"\b(?:[Yy]our|The)\b", "the", text).replace(" at random", "")
+        return text.replace(" at random", "")
 
     if page.question.startswith("What did "):
         return plain(page.question), page.event
@@ -163,6 +161,7 @@ class TestRecordings:
     @pytest.mark.parametrize("seed", range(4))
     def test_a_recorded_session_has_the_same_pages(self, seed: int) -> None:
         history = run_random(seed, 30).history
+        history.root.scripted_count = len(history.root)  # A recording doesn't tell who acted.
         read = read_bytes(write_recording(history)).history
         pages = []
         for either_history in (history, read):
