@@ -65,7 +65,7 @@ def test_a_screenshot_in_the_presenter_layout_uses_the_projector_theme(
         (ScreenshotOptions(lesson="no-such"), "lesson “no-such” not found"),
         (
             ScreenshotOptions(lesson="a-leader-falls", step=99),
-            "has no step 99. Choose a step from 1 to 6.",
+            "doesn't have a step 99. Choose a step from 1 to 6.",
         ),
     ],
 )

@@ -183,7 +183,7 @@ def test_a_second_question_does_not_explain_the_keys(hear, open_lesson):
 
 def test_only_a_finished_step_names_next(person, hear, open_lesson):
     open_lesson().go_to("one-side-continues")
-    assert "To go on" not in hear()
+    assert "To continue" not in hear()
     person.window.lessons.steps.answer(3)
     play(person)
     assert "To continue, press “Next”." in hear()

@@ -72,7 +72,7 @@ def watch(person: Person, typed: str) -> None:
 @pytest.mark.parametrize("steps", [0, 1])
 def test_a_hunt_is_found_only_after_the_student_has_begun_it(person: Person, steps: int) -> None:
     complete_steps(person.window.lessons.progress.store, "a-wrong-balance", steps)
-    found = {article.target for article in search(person, "A wrong balance").results}
+    found = {article.target for article in search(person, "The wrong balance").results}
     assert ("a-wrong-balance" in found) is bool(steps)
 
 

@@ -53,7 +53,7 @@ def test_the_closing_screen_replaces_the_last_step_until_back(person: Person, tm
     crash_leader(person.window.lessons)
     for key, is_closing in (("Ctrl+PgDown", True), ("Ctrl+PgUp", False)):
         person.press(key)
-        assert ("You have finished" in words(place)) is is_closing
+        assert ("You've finished" in words(place)) is is_closing
         assert ("Crash the leader" in words(place)) is not is_closing
         assert person.window.lessons.run.is_finished
 

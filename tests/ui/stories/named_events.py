@@ -14,22 +14,21 @@ _SYMBOLS = {
     r"commits?(?! up to)": {Kind.COMMIT},
     r"crash(es)?|stops with an error": {Kind.CRASH, Kind.SHUTDOWN},
     r"restarts?": {Kind.RESTART},
-    r"times? out(?!, and starts no)": {Kind.ELECTION, Kind.PRE_ELECTION},
+    r"times? out(?! and doesn't start)": {Kind.ELECTION, Kind.PRE_ELECTION},
 }
 _FORMS = {
     r"votes? for(?<!its vote for)(?<!your vote for)": {"yes"},
     r"refuses?|rejects?": {"no"},
-    r"deletes? (?!no )\w+|loses?": {"struck"},
+    r"deletes? (?!nothing)\w+|loses?": {"struck"},
     r"(takes?|installs?) a snapshot": {"snapshot"},
     r"gives? .* tickets?|answers?": {"ticket"},
-    r"decides that the cluster": {"tile", "unsaved"},
-    r"forgets? \w+ term|changes? to term": {"term"},
-    r"accepts?|skips? .* without a check": {"yes", "tile", "unsaved"},
+    r"changes? the membership": {"tile", "unsaved"},
+    r"forgets? \w+ term|moves? to term": {"term"},
+    r"accepts?|skips? .* without checking": {"yes", "tile", "unsaved"},
 }
 _WORDS = {
     r"forgets? \w+ vote": "vote",
-    r"stays? the leader": "stays leader",
-    r"gets a damaged disk": "disk",
+    r"stays? (the )?leader": "stays leader",
     r"doesn't start an election": "no election",
     r"(marks?|learns? that) .* committed|commit up to": "commit",
 }
@@ -115,7 +114,7 @@ class SentenceColumn:
                     has_arrow
                     and (not sent[0].startswith("cop") or self._has(other, {"tile", "unsaved"})),
                 )
-        if won := re.search(rf"wins? .*?with ({_SERVERS})", sentence):
+        if won := re.search(rf"wins? .*?with (?:a vote|votes) from ({_SERVERS})", sentence):
             yield from ((won[0], self._has_voted(voter, lane)) for voter in _lanes(won[1]))
 
     def _has_voted(self, voter, winner):
@@ -130,7 +129,7 @@ class SentenceColumn:
         )
 
     def _happenings(self, sentence):
-        if re.search(r"books (at|with) S|^A client (asks|sends)", sentence):
+        if re.search(r"asks S\d+ for a seat|^A client (asks|sends)", sentence):
             # On the clock, a request arrives only while the next sentence lets time pass.
             is_last = self._section + 1 == len(self._sheet.borders)
             column = (
@@ -146,11 +145,13 @@ class SentenceColumn:
             yield any(arrow.note or "delayed" not in sentence for arrow in arrived)
         elif re.match(r"Heal|Cut|We separate", sentence):
             yield bool(self._parts(NETWORK))
+        elif "corrupts" in sentence:
+            yield any("disk" in part.text for part in self._parts(_lanes(sentence)[0]))
         elif "is lost" in sentence:
             yield any(it.fate == "lost" for it in self._arrows) or any(
                 it.mark.kind is Kind.LOST_MESSAGE for it in self._marks
             )
-        elif "booking again" in sentence:
+        elif "retries the booking" in sentence:
             yield any(
                 "again" in note.text for it in self._marks for note in notes_of(self._places, it)
             )

@@ -109,7 +109,7 @@ class TestOnSlides:
         assert likely_changes(present_ticket(person, tmp_path).shown)[0] == TWO_COPIES
         changes = {
             "A second candidate": "many_votes",
-            "The leader repairs the log": "pipeline_unchecked",
+            "The leader repairs the logs": "pipeline_unchecked",
         }
         for title, change in changes.items():
             assert likely_changes(prepared(titled(title)))[0] == change
@@ -162,7 +162,7 @@ class TestOnSlides:
     def test_a_question_on_the_way_to_a_stop_returns_to_it(
         self, person: Person, uses_search: bool
     ) -> None:
-        show = present_slide(person, "A leader sends heartbeats")
+        show = present_slide(person, "The leader sends heartbeats")
         show.forward()
         stop = show.stop
         assert person.session.playback.playing

@@ -173,7 +173,7 @@ class TestOnSlides:
 
     @pytest.mark.long
     def test_a_usual_rule_is_on_the_first_page(self, person: Person) -> None:
-        present_slide(person, "Reserve: An election in joint consensus", -1)
+        present_slide(person, "Backup: An election during joint consensus", -1)
         QTest.keyClicks(card := opened(person), "vote")
         pause(card)
         assert "Rule: A restart loses the vote" in [offer.title for offer in card.offers.values()]

@@ -91,7 +91,7 @@ class TestPreparing:
         press(person, "add-slide")
         dialog = dialog_of(person)
         choose_in_strip(dialog, "run-on", "violated")
-        assert NOT_REACHED in dialog.message.text().lower()
+        assert NOT_REACHED.lower() in dialog.message.text().lower()
         assert person.window.class_plans.plan is None
 
     @pytest.mark.slow
@@ -242,7 +242,7 @@ class TestShowing:
         add_crash(person, asks=True).open(0)
         person.session.advance_to(person.session.time_us + 60_000)
         person.window.controller.refresh()
-        assert "No heartbeats" in silence(person.session.moment)
+        assert "heartbeats have stopped" in silence(person.session.moment)
         assert "timer" not in silence(person.session.moment)
 
     @pytest.mark.long

@@ -166,7 +166,7 @@ class TestOneScreen:
     @pytest.mark.long
     @pytest.mark.usefixtures("shipped")
     def test_a_press_right_after_the_last_event_plays_on(self, person: Person) -> None:
-        show = present_slide(person, "Reserve: A booking without a majority")
+        show = present_slide(person, "Backup: A booking without a majority")
         click_remote(person, "PgDown")
         while person.session.count < show.shown.stops[1].cursor.count:
             person.wait(0.05, frames=1)

@@ -42,10 +42,10 @@ def test_add_begins_with_the_ready_live_slides(person: Person) -> None:
     groups = [*takewhile(lambda entry: not entry.isSeparator(), entries)]
     ready = [entry.text() for entry in entries_of(groups)]
     assert "live slides" in heading.text()
-    assert {"The leader repairs the log", "Figure 8: An entry from an earlier term"} < {*ready}
+    assert {"The leader repairs the logs", "Figure 8: An entry from an earlier term"} < {*ready}
     assert not any(title.startswith("On paper") for title in ready)
-    choose(person, "The leader repairs the log")
-    assert show.slide.title == "The leader repairs the log"
+    choose(person, "The leader repairs the logs")
+    assert show.slide.title == "The leader repairs the logs"
 
 
 @pytest.mark.long

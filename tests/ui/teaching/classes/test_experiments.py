@@ -15,7 +15,7 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("shipped", "one_screen")
 
 __all__ = ["one_screen", "person"]
 
-FIGURE = "Reserve: Figure 8: Another ending"
+FIGURE = "Backup: The other ending of Figure 8"
 
 
 def figure(person: Person) -> FigureView:
@@ -73,7 +73,7 @@ def test_terms_appear_with_an_election(person: Person) -> None:
 
 
 def test_terms_stay_hidden_from_a_class_that_has_not_met_them(person: Person) -> None:
-    detours = present_slide(person, "A leader sends heartbeats").detours
+    detours = present_slide(person, "The leader sends heartbeats").detours
     detours.perform(Timeout(2))
     person.session.advance_to(person.session.time_us + ms(50))
     assert person.state.hosts[2].server.current_term == 2

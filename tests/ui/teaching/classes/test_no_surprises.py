@@ -109,7 +109,7 @@ class TestKeys:
 @pytest.mark.usefixtures("one_screen", "shipped")
 class TestBeginning:
     def test_the_main_button_begins_with_the_first_slide(self, person: Person) -> None:
-        show = present_slide(person, "Reserve: A booking without a majority", 1)
+        show = present_slide(person, "Backup: A booking without a majority", 1)
         press(person, "present")
         person.window.findChild(SlideList).from_start.click()
         assert person.window.presenter.showing
@@ -118,7 +118,7 @@ class TestBeginning:
         )
 
     def test_one_click_resumes_an_interrupted_talk(self, person: Person) -> None:
-        show = present_slide(person, "Reserve: A booking without a majority", 1)
+        show = present_slide(person, "Backup: A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
         assert "slide 25" in button.text()
@@ -131,14 +131,14 @@ class TestBeginning:
 class TestPanels:
     @pytest.mark.parametrize("keys", ["1 Return", "Down Up Tab"])
     def test_a_stray_key_opens_none(self, person: Person, keys: str) -> None:
-        present_slide(person, "A leader sends heartbeats")
+        present_slide(person, "The leader sends heartbeats")
         for key in keys.split():
             QTest.keySequence(QApplication.focusWidget(), key)
             assert person.open_panels() == set(), key
             assert QApplication.focusWidget().isVisible(), key
 
     def test_a_click_after_a_key_shows_the_actions_and_no_panel(self, person: Person) -> None:
-        present_slide(person, "A leader sends heartbeats")
+        present_slide(person, "The leader sends heartbeats")
         person.press("1")
         person.click_server(2)
         assert actions(person)
@@ -146,7 +146,7 @@ class TestPanels:
 
     @pytest.mark.parametrize(("key", "panel"), [("Ctrl+6", "timeline"), ("Q", "why")])
     def test_the_key_of_a_panel_keeps_its_meaning(self, person: Person, key, panel) -> None:
-        present_slide(person, "A leader sends heartbeats")
+        present_slide(person, "The leader sends heartbeats")
         person.press(key)
         assert panel in person.open_panels()
 
@@ -238,7 +238,7 @@ def test_a_figure_with_its_key_stays_in_its_area(person: Person, monkeypatch) ->
 class TestIncludedPlans:
     @pytest.mark.parametrize(
         "slide",
-        ["Why servers must agree", "A second candidate", "Reserve: A booking without a majority"],
+        ["Why servers must agree", "A second candidate", "Backup: A booking without a majority"],
     )
     def test_a_sentence_is_there_when_its_animation_begins(self, person: Person, slide) -> None:
         show = present_slide(person, slide)
@@ -254,14 +254,14 @@ class TestIncludedPlans:
             looks = [piece.look for piece in person.window.logs.pieces()]
             return any(getattr(look, "lines", ()) in (("Crash",), ("…",)) for look in looks)
 
-        show = present_slide(person, "Reserve: A booking without a majority", -1)
+        show = present_slide(person, "Backup: A booking without a majority", -1)
         resize(person, 1366, 768)
         assert not has_buttons()
         show.detours.begin()
         assert not has_buttons()
 
     def test_page_down_first_stops_a_playing_what_if(self, person: Person) -> None:
-        show = present_slide(person, "A leader sends heartbeats")
+        show = present_slide(person, "The leader sends heartbeats")
         show.detours.perform(Crash(1))
         click(person, "clock")
         press(person, "present-next")
@@ -269,14 +269,14 @@ class TestIncludedPlans:
         assert not person.session.playback.playing
 
     def test_page_down_first_stops_a_playback_past_the_last_stop(self, person: Person) -> None:
-        show = present_slide(person, "A leader sends heartbeats", -1)
+        show = present_slide(person, "The leader sends heartbeats", -1)
         person.window.controller.play()
         press(person, "present-next")
         assert (show.number, person.session.playback.playing) == (1, False)
 
     @pytest.mark.parametrize("size", [(1024, 768), (1920, 1080)])
     def test_the_buttons_grow_with_the_title(self, person: Person, size) -> None:
-        present_slide(person, "Reserve: A booking without a majority")
+        present_slide(person, "Backup: A booking without a majority")
         resize(person, *size)
         click(person, "what-if")
         QApplication.processEvents()
@@ -297,7 +297,7 @@ class TestIncludedPlans:
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
     def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
-        stops = present_slide(person, "Summary: four rules", -1).shown.stops
+        stops = present_slide(person, "Summary: Four rules", -1).shown.stops
         assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
 
     @pytest.mark.usefixtures("discards_window")
@@ -323,7 +323,7 @@ class TestIncludedPlans:
         assert person.window.caption_widget.age.isHidden()
 
     def test_a_text_that_is_too_long_loses_whole_sentences(self, person: Person) -> None:
-        present_slide(person, "A leader sends heartbeats").detours.begin()
+        present_slide(person, "The leader sends heartbeats").detours.begin()
         person.window.controller.show_given_caption("S1 copies an entry to S2. " * 40)
         text = person.window.caption_widget.headline.text()
         assert 0 < text.count("S1") == text.count("S2.") < 40
@@ -367,7 +367,7 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", ["Reserve: A follower returns", "Who may become the leader?"])
+    @pytest.mark.parametrize("slide", ["Backup: A follower comes back", "Who can become the leader?"])
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: str) -> None:
         show = present_slide(person, slide)

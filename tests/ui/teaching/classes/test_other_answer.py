@@ -328,7 +328,7 @@ def test_each_page_of_a_wide_story_takes_a_press(person: Person, tmp_path: Path)
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen", "shipped")
 def test_a_dense_story_of_the_second_class_labels_only_its_first_disk(person: Person) -> None:
-    show = present_slide(person, "Reserve: What must be on disk")
+    show = present_slide(person, "Backup: What must be on disk")
     while not show.shown.run.state.revealed:
         next_stop(person)
     click(person, "wrong-answer")

@@ -31,12 +31,12 @@ __all__ = ["one_screen", "person"]
 def show(person: Person, request: pytest.FixtureRequest):
     for fixture in ("shipped", "one_screen"):
         request.getfixturevalue(fixture)
-    return present_slide(person, "Reserve: A booking without a majority", -1)
+    return present_slide(person, "Backup: A booking without a majority", -1)
 
 
 @pytest.fixture
 def voting(person: Person):
-    show = present_slide(person, "Reserve: The candidate asks again")
+    show = present_slide(person, "Backup: The candidate tries again")
     while not show.detours.is_voting():
         show.forward()
     QApplication.processEvents()
@@ -84,7 +84,7 @@ def test_raft_goes_on_until_the_bar_says_that_nothing_happens(person: Person, sh
 
 
 def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
-    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     with minimized(person.window):
@@ -94,7 +94,7 @@ def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
 
 
 def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None:
-    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     for _ in range(10):
@@ -165,7 +165,7 @@ def test_a_clicked_message_can_be_dropped(person: Person, tmp_path) -> None:
     assert person.state.flights[ticket.id].lost_why == "dropped"
 
 
-@pytest.mark.parametrize("slide", ["An election", "Reserve: Followers learn of the commit"])
+@pytest.mark.parametrize("slide", ["An election", "Backup: Followers find out what's committed"])
 def test_space_goes_on_while_a_write_is_on_its_way(person: Person, slide) -> None:
     detours = present_slide(person, slide, -1).detours
     take(person, leader_of(person.state.hosts).id, "Write")
@@ -181,7 +181,7 @@ def test_a_click_chooses_a_server_that_the_bar_lists(person: Person) -> None:
 
 
 def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) -> None:
-    detours = present_slide(person, "Reserve: Followers learn of the commit", -1).detours
+    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
     detours.offer_actions()
     click_remote(person, "4", "1")
     run = detours.story.run
@@ -192,7 +192,7 @@ def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) ->
 
 
 def test_clock_and_whiteboard_have_the_same_digits(person: Person) -> None:
-    show, digits = present_slide(person, "A leader sends heartbeats"), []
+    show, digits = present_slide(person, "The leader sends heartbeats"), []
     for slide in (1, 7):
         show.open(slide)
         take(person, 2)
@@ -212,7 +212,7 @@ def test_a_client_without_actions_says_so(person: Person) -> None:
 def test_page_down_after_a_write_goes_on_if_its_result_is_shown(
     person: Person, has_arrived
 ) -> None:
-    show = present_slide(person, "Reserve: A follower takes a snapshot", -1)
+    show = present_slide(person, "Backup: A follower takes a snapshot", -1)
     take(person, 1, "Write")
     detour = show.detours.current
     end = len(detour.branch)

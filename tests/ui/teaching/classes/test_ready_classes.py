@@ -48,7 +48,7 @@ def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_ed
 
 @pytest.mark.long
 @pytest.mark.usefixtures("one_screen")
-@pytest.mark.parametrize("slide", ["A snapshot shortens the log", "Reserve: Pipelining"])
+@pytest.mark.parametrize("slide", ["A snapshot shortens the log", "Backup: Pipelining"])
 def test_other_rules_keep_the_no_op_and_the_reads_of_a_slide(person: Person, slide) -> None:
     detours = present_slide(person, slide).detours
     show_change(detours, "commit_any_term")

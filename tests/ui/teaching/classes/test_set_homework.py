@@ -233,7 +233,7 @@ def test_only_changed_rounds_get_the_current_questions(dialog, questions, kind) 
 def test_the_sample_says_if_the_rounds_are_too_few_for_the_topics(dialog, qtbot, topics):
     quiz = QuizDialog(dialog, quiz_slide(Selection(topics, 1, is_practice=True)), print)
     qtbot.waitUntil(lambda: "<img" in quiz.preview.toHtml(), timeout=60_000)
-    assert ("you selected" in quiz.preview.toPlainText()) == (len(topics) > 1)
+    assert ("Add more rounds" in quiz.preview.toPlainText()) == (len(topics) > 1)
 
 
 @pytest.mark.slow

@@ -11,10 +11,10 @@ __all__ = ["one_screen", "person"]
 
 
 def test_the_class_sees_no_disk_before_its_vote(person):
-    present_slide(person, "Reserve: What must be on disk")
+    present_slide(person, "Backup: What must be on disk")
     assert not person.window.stage.logs.table.has_disks
 
 
 def test_the_class_sees_the_disks_after_its_vote(person):
-    present_slide(person, "Reserve: What must be on disk", -1)
+    present_slide(person, "Backup: What must be on disk", -1)
     assert person.window.stage.logs.table.has_disks

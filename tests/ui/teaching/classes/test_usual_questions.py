@@ -117,7 +117,7 @@ class TestAtAnOpenQuestion:
 
 @pytest.mark.usefixtures("shipped")
 def test_what_is_safe_names_the_passengers(person: Person) -> None:
-    present_slide(person, "Reserve: A booking without a majority").detours.toggle_answer("safety")
+    present_slide(person, "Backup: A booking without a majority").detours.toggle_answer("safety")
     assert (
         person.window.controller.given_caption_text
         == "Ann's booking is safe. Bob's booking can be lost."
@@ -151,7 +151,7 @@ def test_with_two_screens_only_the_teacher_sees_the_choices(person: Person) -> N
 
 
 def ask_at_sliders(person: Person, *titles: str) -> None:
-    present_slide(person, "Reserve: Pipelining").detours.offer_actions()
+    present_slide(person, "Backup: Pipelining").detours.offer_actions()
     choose(person.window.presenter.console, *titles)
 
 

@@ -237,7 +237,7 @@ def test_a_story_plays_the_harm_of_another_past(shared_window: SharedWindow) -> 
     person = shared_window.open(Session(checker.history, checker))
     player = show_story(person.window.context, decision, start, NO)
     player.finish_search()
-    assert "But suppose that the requests" in str(person.window.controller.given_caption_text)
+    assert "But suppose the requests" in str(person.window.controller.given_caption_text)
     assert not player.has_begun
     player.play()
     play(person)

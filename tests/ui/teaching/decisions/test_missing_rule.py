@@ -67,5 +67,5 @@ def test_the_rule_for_too_few_copies_tells_nothing_about_terms():
 
 def test_the_rule_for_an_unsaved_vote_tells_nothing_about_the_log():
     text = missing_rule_text("vote_not_persisted", led_by().moment)
-    assert "its vote" in text
+    assert "its term and vote" in text
     assert "log" not in text

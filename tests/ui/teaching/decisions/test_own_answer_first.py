@@ -292,7 +292,7 @@ def test_a_right_answer_is_explained_as_what_the_student_does(person, lessons):
     decision = lessons.run.current.open_decision
     give_answer(person.window, NO)
     person.wait(5, frames=50)
-    assert f"You {decision.deed(NO)}, because" in spoken(person)
+    assert f"You were right to {decision.deed(NO)}. The" in spoken(person)
     assert "you would" not in spoken(person)
 
 

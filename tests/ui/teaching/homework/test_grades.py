@@ -216,7 +216,7 @@ def test_students_with_one_id_have_their_own_work(shared: GradesDialog) -> None:
 
 
 def test_a_decision_about_a_shared_id_stays(person: Person, shared: GradesDialog) -> None:
-    shared.facts.buttons["id 1"].click()
+    shared.facts.buttons["ID 1"].click()
     dialog = shown(person, SharedIdDialog)
     dialog.ids[1].setText("2")
     dialog.saving.click()

@@ -50,7 +50,7 @@ def test_a_finished_question_shows_the_answer_that_counts(
 ) -> None:
     answer(person, 0, first)
     open_item(person, 0)
-    assert f"already answered: “{first}”. This answer is {verdict}" in Student(person).card.note
+    assert f"already answered “{first}”, which was {verdict}" in Student(person).card.note
 
 
 def test_a_finished_question_leads_back_without_another_answer(person: Person) -> None:
@@ -75,7 +75,7 @@ def test_a_question_says_that_its_solution_was_shown(person: Person) -> None:
     click_show_me(person)
     person.answer("show-solution")
     person.window.lessons.steps.reset()
-    assert "gives no points" in Student(person).card.note
+    assert "can't earn points" in Student(person).card.note
 
 
 def test_a_question_of_the_teacher_is_not_called_a_lesson(person: Person) -> None:

@@ -40,5 +40,5 @@ def test_each_fact_about_two_files_of_a_student_names_its_file(qtbot) -> None:
     files = (graded("Ada", file=f"class/{folder}/ada") for folder in ("page", "window"))
     table.show_book(gradebook_of(*files))
     ignored, counted = (fact for _, fact in cells(table))
-    assert "The file window/ada from Ada (score: 0) has" in ignored
+    assert "The file window/ada from Ada (score: 0) has the same student ID" in ignored
     assert "page/ada from Ada counts" in counted

@@ -144,7 +144,7 @@ def test_a_page_for_the_window_has_no_plain_key_either(tmp_path) -> None:
 def test_set_homework_does_not_show_the_answers_in_a_page(person, tmp_path) -> None:
     person.window.context.open_dialog(editor := AssignmentDialog(person.window.context))
     editor.load(write_page(tmp_path))
-    assert (editor.slides, "is for students" in editor.fault.text()) == ([], True)
+    assert (editor.slides, "is the students' page" in editor.fault.text()) == ([], True)
 
 
 def test_a_page_does_not_open_as_slides(person, tmp_path) -> None:
@@ -242,7 +242,7 @@ def test_grading_never_writes_a_plan_over_the_page(tmp_path) -> None:
     before = (page := write_page(tmp_path)).read_bytes()
     result = raftviz("lessons", "grades", str(page), str(tmp_path), "--original", str(page))
     assert (result.exit_code, page.read_bytes()) == (2, before)
-    assert "is for students" in result.stderr
+    assert "is the students' page" in result.stderr
 
 
 @pytest.mark.parametrize("page", ["week.html", "week.plan.html"])

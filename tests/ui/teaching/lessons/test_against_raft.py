@@ -132,7 +132,7 @@ def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
 
 @pytest.mark.parametrize(
     ("variant", "result"),
-    [("vote_never_saved", "leads term 1."), ("read_unconfirmed", "still waits for a response.")],
+    [("vote_never_saved", "leads term 1."), ("read_unconfirmed", "is still waiting for a response.")],
 )
 def test_rafts_ending_says_how_the_result_differs(variant: str, result: str) -> None:
     assert result in stored_story(variant).endings[1].text
@@ -159,18 +159,18 @@ def test_both_endings_show_the_votes() -> None:
 
 def test_an_impossible_move_is_told() -> None:
     story = story_of(HALF + "elect S1 with S2\ncopy S1 -> S2\n")
-    assert "is now impossible: S1 is not a leader" in story.run.texts[-1]
+    assert "is no longer possible: S1 isn't a leader" in story.run.texts[-1]
 
 
 def test_the_story_begins_where_the_rule_acts_in_the_preparation() -> None:
     story = story_of(HALF + "crash S4\nelect S1 with S2\ncrash S3\n", is_prepared=True)
-    assert story.run.texts == ["S1 times out, and asks S2. S2 votes for S1.", "S3 crashes."]
+    assert story.run.texts == ["S1 times out and asks S2. S2 votes for S1.", "S3 crashes."]
 
 
 def test_with_the_clock_a_written_rule_differs_between_two_actions() -> None:
     story = story_of('raft 1\ncluster 5\nvariant-on "wins: votes >= 2"\ntimeout S1\nat 100ms\n')
     turn_ms = story.run.stops[story.run.turning_stop].time_us / 1000
-    assert story.turning_texts[0] == f"At {turn_ms:.2f} ms, with Raft's rule, S1 does not win."
+    assert story.turning_texts[0] == f"At {turn_ms:.2f} ms, with Raft's rule, S1 doesn't win."
     assert story.turning_texts[1].endswith("A candidate needs the votes of a majority.")
 
 
@@ -216,12 +216,12 @@ def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     click(offer(person))
     assert "doesn't win" not in words(panel(person))
     play(person)
-    assert "With Raft's rule, S2 does not win." in words(panel(person))
+    assert "With Raft's rule, S2 doesn't win." in words(panel(person))
     main = panel(person).findChild(AgainstRaftCard).view.main
     assert main.text() == "Play the rest"
     click(main)
     play(person)
-    assert lessons.side_trips.player.endings.yours.text == "S2 and S4 lead the same term."
+    assert lessons.side_trips.player.endings.yours.text == "S2 and S4 are both leaders in the same term."
     click(main)
     assert person.session is home
     assert (home.cursor, home.history.branches, lessons.run.state) == before

@@ -76,7 +76,7 @@ def test_nothing_names_the_bug_before_the_student_has_repaired_it(
             text = told(person)
             assert bug not in text
             assert VARIANTS[bug].title not in text
-            assert "Raft does not allow" not in text
+            assert "Raft doesn't allow" not in text
             person.window.update_actions()
             assert not person.window.command_actions["mend-rules"].isEnabled()
             lessons.steps.begin_at(len(lesson.steps) - 1)  # the summary

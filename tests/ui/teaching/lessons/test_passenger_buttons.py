@@ -37,12 +37,12 @@ def click(window, name):
     [
         (
             "clients#the-same-story-with-sessions",
-            "Lose > Lose the result, Ask again > S1, S1 Copy to all",
+            "Lose > Lose the result, Retry > S1, S1 Copy to all",
         ),
-        ("clients#sessions-expire", "S1 +, S1 Copy to all, Ask again > S1, S1 Copy to all"),
+        ("clients#sessions-expire", "S1 +, S1 Copy to all, Retry > S1, S1 Copy to all"),
         (
             "reads-with-read-index#an-answer-for-ann",
-            "Ask again > S3, S3 Heartbeat",
+            "Retry > S3, S3 Heartbeat",
         ),
         (
             "snapshots#a-gate-from-a-snapshot",

@@ -45,7 +45,7 @@ class TestCommand:
             (("new-leader", "a.mp4"), "must end in .html, .gif"),
             (("no-such", "a.gif"), "“no-such” not found"),
             (("new-leader", "a.gif", "--from", 300, "--to", 200), "nothing happens between"),
-            (("new-leader", "nowhere/a.gif", "--from", 440, "--to", 442), "cannot be written"),
+            (("new-leader", "nowhere/a.gif", "--from", 440, "--to", 442), "can't write"),
         ],
     )
     def test_invalid_arguments_are_rejected_with_an_explanation(

@@ -44,5 +44,5 @@ def test_an_empty_period_is_rejected(session: Session) -> None:
 def test_an_animation_longer_than_two_minutes_is_rejected(session: Session) -> None:
     while session.time_us < ms(30_000):
         session.advance_to(ms(30_000))
-    with pytest.raises(AnimationError, match="longer than 2 minutes; choose a shorter period"):
+    with pytest.raises(AnimationError, match="more than 2 minutes to play; choose a shorter time"):
         animation_times(session, 0, 30_000)

@@ -192,7 +192,7 @@ class TestQuestions:
         assert prediction.question.because
 
     def test_a_question_without_an_answer_is_refused(self):
-        with pytest.raises(shared_run.ShareError, match="does not answer"):
+        with pytest.raises(shared_run.ShareError, match="doesn't answer"):
             self.asked("next leader", 690)
 
     def test_a_step_asks_before_its_outcome_and_knows_the_answer(self):
@@ -225,7 +225,7 @@ class TestBadInput:
 
     def test_another_web_page_is_reported(self, out):
         out.write_text("<html><body>Hello</body></html>")
-        with pytest.raises(UnreadableError, match="contains no run"):
+        with pytest.raises(UnreadableError, match="doesn't contain a run"):
             open_session(str(out))
 
     def test_data_that_unpacks_to_a_huge_text_is_refused(self):
@@ -245,7 +245,7 @@ class TestBadInput:
         ("arguments", "words"),
         [
             (("new-leader", "--from", 300, "--to", 200), "nothing happens between"),
-            (("why-agree", "--step", 99), "has no step 99"),
+            (("why-agree", "--step", 99), "doesn't have a step 99"),
             (("why-agree", "--step", 1, "--to", 5), "--to"),
             (("new-leader", "--step", 1), "--step"),
         ],
@@ -257,7 +257,7 @@ class TestBadInput:
 
     def test_a_run_with_too_many_events_is_refused(self, monkeypatch):
         monkeypatch.setattr(shared_run, "MAX_SHARED_EVENTS", 20)
-        with pytest.raises(shared_run.ShareError, match="shorter period"):
+        with pytest.raises(shared_run.ShareError, match="shorter time range"):
             whole(crash())
 
 

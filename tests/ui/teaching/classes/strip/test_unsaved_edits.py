@@ -221,6 +221,6 @@ def test_the_draft_of_a_what_if_comes_back(person, strip, crash):
 def test_a_damaged_draft_gets_one_message_and_leaves_the_run(person, crash, damage):
     hosts = person.session.moment.state.hosts
     crash(damage)
-    assert "not restored" in person.question().question
+    assert "Couldn't restore" in person.question().question
     person.answer("close")
     assert person.session.moment.state.hosts == hosts

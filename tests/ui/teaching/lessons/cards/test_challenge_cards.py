@@ -70,7 +70,7 @@ def test_a_shown_solution_earns_no_result(person: Person) -> None:
     person.window.lessons.steps.show_me()
     person.answer("show-solution")
     person.wait(30, frames=150)
-    assert "The solution has 2 moves" in words(person)
+    assert "This solution takes 2 moves" in words(person)
     assert stored_best(person) == 0
 
 
@@ -104,7 +104,7 @@ def test_copying_the_solution_does_not_improve_an_earlier_result(person: Person)
     person.window.lessons.steps.reset()
     play(person, *WIN)
     assert stored_best(person) == 3
-    assert "This result is not saved" in words(person)
+    assert "this result won't be saved" in words(person)
 
 
 def test_the_play_bar_counts_again_only_after_the_challenge(person: Person) -> None:

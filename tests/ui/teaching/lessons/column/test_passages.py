@@ -189,7 +189,7 @@ def test_a_screen_reader_hears_the_new_passage(opened):
     student = opened(TASKS)
     with listening(student.person) as hear:
         crash(student, 1)
-        assert hear() == f"{student.place.sentence.text} SECOND. WAIT. To go on, press “Play”."
+        assert hear() == f"{student.place.sentence.text} SECOND. WAIT. To continue, press “Play”."
 
 
 def test_the_passage_follows_a_click_near_its_moment_on_the_play_bar(opened):

@@ -98,7 +98,7 @@ def missed_hunt(shared_window):
 
 @pytest.mark.long
 def test_play_pauses_at_the_result_of_an_attempt(missed_hunt):
-    assert "a majority stores x=1" in missed_hunt.place.sentence.text
+    assert "a majority has x=1" in missed_hunt.place.sentence.text
 
 
 @pytest.mark.long
@@ -123,7 +123,7 @@ def test_hints_follow_the_moves(shared_window: SharedWindow, tmp_path: Path) -> 
     student.person.window.controller.dispatch(Copy(1, (2,)))
     assert "S2 has an empty log." in visible_text(student)
     student.place.buttons.hint.click()
-    assert "The next step is an election." in visible_text(student)
+    assert "You need an election next." in visible_text(student)
     student.place.buttons.hint.click()
     assert "S3 times out" in visible_text(student)
 

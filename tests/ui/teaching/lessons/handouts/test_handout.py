@@ -144,7 +144,7 @@ class TestThePage:
         asked = sum(len(step.predictions) for step in read.steps)
         page = handout(read, answers=True)
         assert page.count("Correct answer:") == asked
-        assert "depends on earlier actions" not in page
+        assert "depends on what you did earlier" not in page
 
 
 def question(text: str = "Is S1 the leader?") -> str:
@@ -213,7 +213,7 @@ class TestPictures:
         )
         page = handout(read)
         assert page.count("<img") == 1
-        assert "the same as in the previous picture" in page
+        assert "hasn't changed since the last picture" in page
 
     def test_no_picture_names_a_bug(self) -> None:
         head = HEAD.replace("start: leader S1 in term 2", "start: variant-on commit_any_term")
@@ -343,7 +343,7 @@ class TestTheCommandLine:
         [
             (("a-leader-falls", "x.txt"), ".pdf or .html"),
             (("a-leader-fals", "x.pdf"), "Did you mean “a-leader-falls”"),
-            (("a-leader-falls", "nowhere/x.pdf"), "cannot be written"),
+            (("a-leader-falls", "nowhere/x.pdf"), "can't write"),
         ],
     )
     def test_what_cannot_be_is_one_sentence(
@@ -361,7 +361,7 @@ class TestTheCommandLine:
         status, output = run(str(tmp_path / "x.md"), str(tmp_path / "out.pdf"))
         assert status == 2
         assert output.startswith(
-            f"raftviz: {tmp_path / 'x.md'}:10: the picture “a.svg” cannot be shown: "
+            f"raftviz: {tmp_path / 'x.md'}:10: can't show the picture “a.svg”: "
         )
         assert not (tmp_path / "out.pdf").exists()
 

@@ -110,7 +110,7 @@ def test_things_of_an_election_pass(broken):
 def test_only_a_passenger_with_a_seat_has_a_ticket(window, lesson):
     head = HEAD.replace("x=10", "book Bob").replace("seed:", "cluster: machine=seats\nseed:")
     [fault] = check_pointers(window, lesson(links("ticket:Bob", "ticket:Alice"), head))
-    assert fault.sentence.startswith("“ticket:Alice” is not drawn")
+    assert fault.sentence.startswith("“ticket:Alice” isn't drawn")
 
 
 def test_a_pointer_draws_what_the_stage_would_have_forgotten(broken):
@@ -338,7 +338,7 @@ def test_a_page_has_only_the_words():
 def test_the_command_fails_if_a_thing_is_not_drawn(qapp, lesson):
     result = CliRunner().invoke(check, [str(lesson(links("entry:9")).path)])
     assert result.exit_code == 1
-    assert "“entry:9” is not drawn" in result.output
+    assert "“entry:9” isn't drawn" in result.output
 
 
 REWORDED = (
