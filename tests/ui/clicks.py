@@ -262,7 +262,7 @@ def slides(user):
 
 
 def panels(user):
-    user.measure("Open with all tools", user.window.home.page.cluster.tools.click, pause=1.5)
+    user.measure("Open in full view", user.window.home.page.cluster.tools.click, pause=1.5)
     for name, id_, other in (
         ("Timeline", "timeline", "clients"), ("Plots", "plots", "clients"),
         ("Rules", "rules", "story"), ("Help (Guides)", "guides", "story"),

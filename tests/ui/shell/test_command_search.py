@@ -25,7 +25,7 @@ def test_every_command_is_found_first_by_its_title() -> None:
     ("typed", "id_"),
     [
         ("heal", "heal"),
-        ("lad", "new-whiteboard"),
+        ("tdm", "theme"),
         ("crash", "crash"),
         ("nee", "step"),
         ("part", "partition"),

@@ -285,7 +285,7 @@ def test_a_card_keeps_the_reason_for_its_vote(window, cause_harm) -> None:
 
 
 def test_a_card_keeps_a_note_that_the_author_quotes(window, cause_harm) -> None:
-    cause_harm("It will [lack an entry](text:S3 leads without).")
+    cause_harm("It will [lack an entry](text:S3 is leading without).")
     assert len(red_notes(window)) == 1
 
 

@@ -122,7 +122,8 @@ class SentenceColumn:
         places = self._places
         asked = {it.arrow.goal for it in places.arrows if it.arrow.lanes == (winner, voter)}
         return any(
-            (sign.text == "yes" and placed.mark.spot in asked) or sign.text == f"voted S{winner}"
+            (sign.text == "yes" and placed.mark.spot in asked)
+            or sign.text == f"voted for S{winner}"
             for placed in (*places.starts, *places.marks)
             if placed.mark.lane == voter
             for sign, _ in placed.signs
@@ -153,5 +154,5 @@ class SentenceColumn:
             )
         elif "retries the booking" in sentence:
             yield any(
-                "again" in note.text for it in self._marks for note in notes_of(self._places, it)
+                "retry" in note.text for it in self._marks for note in notes_of(self._places, it)
             )

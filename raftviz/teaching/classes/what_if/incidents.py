@@ -371,7 +371,7 @@ def _deliver_late(run: Recovery, late: Flight, kind: str) -> str:
 
 
 INCIDENTS = (
-    Incident("two servers time out at the same time", _two_candidates),
+    Incident("two candidates start at the same time", _two_candidates),
     Incident("all the servers crash and restart", _restart_all),
     Incident(
         "the leader crashes after a write reaches one follower", partial(_crash_with_copies, most=1)

@@ -52,7 +52,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "swap-sides", "Swap left and right", "Branch", ("|",),
-        "Swap the two branches you're comparing.",
+        "Make the two branches you're comparing swap sides.",
         lambda c: c.controller.comparing.swap(), _comparing,
     ),
 )  # fmt: skip

@@ -42,7 +42,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "list-branches", "Choose a branch", "Branch", ("Alt+B", "Shift+B"),
-        "Go to the next fork in History. Press Enter there to switch to that branch.",
+        "Go to the next fork in History's branch tree. Press Enter there to switch to that branch.",
         lambda c: c.open_panel(PanelId.HISTORY, HistoryView).focus_fork(), _has_several,
     ),
     WindowCommand(

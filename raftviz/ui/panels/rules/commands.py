@@ -107,7 +107,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "variants", "Change a rule…", "Cluster", ("Shift+V",),
-        "Turn on a common bug or write your own condition for a rule, then see if Raft is still safe.",
+        "Turn on a common bug or break a rule with your own condition, then see if Raft is still safe.",
         lambda c: c.show_panel(PanelId.RULES),
     ),
     WindowCommand(

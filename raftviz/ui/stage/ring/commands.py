@@ -115,7 +115,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "request", "Write a value", "Cluster", ("C",),
-        "Send a client write to the leader. If there's more than one leader, you choose which one gets it.",
+        "Send a write request to the leader. If there's more than one leader, you choose which one gets it.",
         lambda c: c.get(RequestController).write(),
         short="Write", acts=(acts.Request,),
     ),
@@ -201,7 +201,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.Wake, ("ask-again", "Retry…", _MESSAGE), "",
-        "Resend this client's request to the leader. In a lesson, you pick the server.",
+        "Have this client ask the leader again. In a lesson, you pick the server.",
         hint="Select a client first.",
     ),
     action_command(

@@ -23,7 +23,7 @@ def show_exam(context: AppContext, name: str = "") -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "exam", "Print an exam…", "Lessons", (),
-        "Pick topics and get printable exams for several groups, plus an answer key.",
+        "Create an exam on the topics you pick, with versions for several groups and an answer key.",
         show_exam,
     ),
 )  # fmt: skip

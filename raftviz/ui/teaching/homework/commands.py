@@ -23,7 +23,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "grade-homework", "Grade…", "Lessons", ("Ctrl+Alt+U",),
-        "Score your students' submissions and save the results as a table.",
+        "Score the homework your students handed in and save the results as a table.",
         lambda c: c.get(HomeworkController).grade(),
     ),
 )  # fmt: skip

@@ -46,7 +46,7 @@ def found(typed: str) -> list[str]:
         ("longest log winning", "Rule: The longest log wins"),
         ("6 nodes", "Cluster size: Six servers"),
         ("lease ne", "Rule: A lease never expires"),
-        ("two candidates", "Rule: A candidate needs over two-thirds"),
+        ("two candidates", "Story: Two candidates start at the same time"),
         ("six servers", "Cluster size: Six servers"),
     ],
 )

@@ -133,7 +133,7 @@ class TestPreparing:
         person.window.lessons.choose_folder(str(tmp_path / "mine.md" / "inside"))
         person.window.class_plans.spare_folder = tmp_path / "spare"
         add_crash(person)
-        assert "cannot be written" in person.status
+        assert "Couldn't write to" in person.status
         assert titles(tmp_path / "spare" / "my-class.plan.md") == ["The leader crashes"]
 
     def test_an_error_in_a_plan_is_shown(self, person: Person, tmp_path: Path) -> None:

@@ -57,7 +57,7 @@ title: My class
 - 1 min: Homework and more…
 """
 
-STORY = "A story…", "All servers crash and restart"
+STORY = "A story…", "All the servers crash and restart"
 
 
 @pytest.fixture

@@ -164,10 +164,10 @@ class TestPoll:
 
     def test_only_the_editor_announces_it(self, person: Person) -> None:
         present(person, "figure-8", 0)
-        assert "Can Raft still lose it?" not in projected(person)
+        assert "Can it still be lost?" not in projected(person)
         press(person, "present")
         QApplication.processEvents()
-        assert "Can Raft still lose it?" in projected(person)
+        assert "Can it still be lost?" in projected(person)
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")
@@ -367,7 +367,9 @@ class TestIncludedPlans:
             for index in range(len(slide.stops))
         }
 
-    @pytest.mark.parametrize("slide", ["Backup: A follower comes back", "Who can become the leader?"])
+    @pytest.mark.parametrize(
+        "slide", ["Backup: A follower comes back", "Who can become the leader?"]
+    )
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: str) -> None:
         show = present_slide(person, slide)

@@ -149,7 +149,7 @@ def test_no_tooltip_of_the_timeline_describes_a_later_event(person: Person) -> N
         *(thing.words for thing in timeline.accessible_things()),
     }
     assert any("term 1" in word for word in words)
-    assert not any("term 2" in word or "has won" in word or "400" in word for word in words)
+    assert not any("term 2" in word or " won" in word or "400" in word for word in words)
 
 
 @pytest.mark.long

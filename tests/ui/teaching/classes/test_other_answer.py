@@ -249,7 +249,7 @@ def test_the_wrong_rule_is_no_caption_of_rafts_run(person: Person, tmp_path: Pat
     finish_search(show)
     resize(person, 1280, 720)
     endings = show.wrong_answer.player.endings
-    (premise,) = (it for it in endings.findChildren(QLabel) if "Suppose that" in it.text())
+    (premise,) = (it for it in endings.findChildren(QLabel) if "Suppose " in it.text())
     for height in range(900, 200, -20):
         endings.view.setFixedHeight(height)
         if endings.view.omitted_side == 1:

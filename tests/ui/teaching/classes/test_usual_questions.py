@@ -21,7 +21,7 @@ pytestmark = pytest.mark.long
 __all__ = ["one_screen", "person"]
 
 FOUR = "Cluster size…", "Four servers"
-OUTAGE = "A story…", "All servers crash and restart"
+OUTAGE = "A story…", "All the servers crash and restart"
 
 
 def ask(person: Person, *titles: str) -> None:
@@ -89,7 +89,7 @@ class TestAtAnOpenQuestion:
     @pytest.mark.usefixtures("show")
     def test_a_tie_in_a_fresh_cluster_plays_by_itself_to_a_leader(self, person: Person) -> None:
         ask(person, *FOUR)
-        ask(person, "A story…", "Two candidates start at once")
+        ask(person, "A story…", "Two candidates start at the same time")
         person.wait(20, frames=200)
         assert "2 to 2" in person.window.controller.given_caption_text
         assert leader_of(person.state.hosts)
@@ -137,7 +137,7 @@ def test_the_stale_read_of_a_story_is_one_harm(person: Person) -> None:
     show = present_slide(person, "A stale read")
     show.detours.begin()
     person.window.controller.dispatch(act_from_text("variant-on read_unconfirmed", 3))
-    ask(person, "A story…", "The old leader misses a write and gets a read")
+    ask(person, "A story…", "The old leader misses a write and then gets a read")
     while not show.detours.story.run.is_over:
         show.detours.forward()
     assert [violation.property for violation in person.session.violations] == [LINEARIZABILITY]
@@ -170,7 +170,7 @@ def test_the_running_clock_replaces_the_first_sentence(person: Person) -> None:
 
 @pytest.mark.usefixtures("shipped")
 def test_an_incident_continues_the_run_of_sliders(person: Person) -> None:
-    ask_at_sliders(person, "A story…", "A write is retried at a new leader")
+    ask_at_sliders(person, "A story…", "A client retries a write with a new leader")
     assert "Ann has one seat" in person.window.class_plans.show.detours.story.outcome
 
 

@@ -1,5 +1,6 @@
 """A teacher answers unplanned questions on a slide, and returns to it."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -163,7 +164,7 @@ class TestOnOneScreen:
     def test_the_slide_number_marks_a_detour_and_the_end(self, person: Person) -> None:
         show, mark = present(person, "class-of-45-minutes", 0), person.window.slide_mark
         show.detours.begin()
-        assert mark.text() == "What if…?  ·  Esc returns  ·  1 / 4"
+        assert mark.text() == "What if…?  ·  Esc to go back  ·  1 / 4"
         show.open(3)
         show.forward()
         assert person.window.presenter.title_card.words.text() == END_TITLE
@@ -215,7 +216,7 @@ class TestOnOneScreen:
         add_and_open(person)
         press(person, "present")
         click(person, "what-if")
-        assert "lacks the log" in projected(person)
+        assert re.search(r"doesn't include \S+'s log", projected(person))
 
     def test_after_an_action_the_clock_waits_for_the_teacher(self, person: Person) -> None:
         add_crash(person)

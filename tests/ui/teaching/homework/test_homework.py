@@ -236,7 +236,8 @@ def reasons(person: Person) -> list[str]:
 def test_the_list_names_a_wrong_first_answer(person: Person) -> None:
     answer(person, 0, "Three")
     answer(person, 1, "Two")
-    assert reasons(person) == ["", "Only first answers count, and 1 was wrong.", "", "", ""]
+    wrong = "You got 1 question wrong on the first try, and only that try counts."
+    assert reasons(person) == ["", wrong, "", "", ""]
 
 
 @pytest.mark.long

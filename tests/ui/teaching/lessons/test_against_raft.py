@@ -132,7 +132,10 @@ def test_raft_can_allow_each_move_and_issue_no_ticket() -> None:
 
 @pytest.mark.parametrize(
     ("variant", "result"),
-    [("vote_never_saved", "leads term 1."), ("read_unconfirmed", "is still waiting for a response.")],
+    [
+        ("vote_never_saved", "is the leader in term 1."),
+        ("read_unconfirmed", "is still waiting for a response."),
+    ],
 )
 def test_rafts_ending_says_how_the_result_differs(variant: str, result: str) -> None:
     assert result in stored_story(variant).endings[1].text
@@ -145,7 +148,7 @@ def test_both_endings_give_a_receipt_the_same_room() -> None:
 
 @pytest.mark.parametrize(
     ("variant", "lacking"),
-    [("vote_never_saved", "saves its term, vote and log"), ("unconditional_truncate", "only")],
+    [("vote_never_saved", "saves its term, vote, and log"), ("unconditional_truncate", "only")],
 )
 def test_the_rule_says_what_the_wrong_rule_lacks(variant: str, lacking: str) -> None:
     assert lacking in stored_story(variant).turning_texts[1]
@@ -154,7 +157,10 @@ def test_the_rule_says_what_the_wrong_rule_lacks(variant: str, lacking: str) -> 
 def test_both_endings_show_the_votes() -> None:
     start = "raft 1\ncluster 3\nwhiteboard on\nvariant-on vote_never_saved\n"
     story = story_of(start + "elect S1 with S2\ncrash S2\nrestart S2\nelect S3 with S2\n")
-    assert [ending.table.rows[1].head.vote for ending in story.endings] == ["voted S3", "voted S1"]
+    assert [ending.table.rows[1].head.vote for ending in story.endings] == [
+        "voted for S3",
+        "voted for S1",
+    ]
 
 
 def test_an_impossible_move_is_told() -> None:
@@ -171,7 +177,7 @@ def test_with_the_clock_a_written_rule_differs_between_two_actions() -> None:
     story = story_of('raft 1\ncluster 5\nvariant-on "wins: votes >= 2"\ntimeout S1\nat 100ms\n')
     turn_ms = story.run.stops[story.run.turning_stop].time_us / 1000
     assert story.turning_texts[0] == f"At {turn_ms:.2f} ms, with Raft's rule, S1 doesn't win."
-    assert story.turning_texts[1].endswith("A candidate needs the votes of a majority.")
+    assert story.turning_texts[1].endswith("A candidate needs votes from a majority.")
 
 
 def test_a_harm_that_raft_does_not_prevent_is_admitted() -> None:
@@ -221,7 +227,10 @@ def test_the_window_stops_at_the_difference_shows_both_endings_and_returns(
     assert main.text() == "Play the rest"
     click(main)
     play(person)
-    assert lessons.side_trips.player.endings.yours.text == "S2 and S4 are both leaders in the same term."
+    assert (
+        lessons.side_trips.player.endings.yours.text
+        == "S2 and S4 are both leaders in the same term."
+    )
     click(main)
     assert person.session is home
     assert (home.cursor, home.history.branches, lessons.run.state) == before

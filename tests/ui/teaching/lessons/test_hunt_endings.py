@@ -79,15 +79,19 @@ def test_each_replay_pauses_with_the_rule_of_its_bug(stories: dict[str, SideStor
 @pytest.mark.parametrize(
     ("bug", "changed", "raft"),
     [
-        ("vote_never_reset", "has no leader", "S4 leads"),
-        ("one_follower_is_enough", "and S1 leads term 1", "S5 leads term 2."),
+        ("vote_never_reset", "has no leader", "S4 is the leader"),
+        ("one_follower_is_enough", "and S1 is the leader in term 1", "S5 is the leader in term 2."),
         ("no_no_op", "hasn't committed “+7”", "has committed “+7”"),
         ("even_majority", "has committed x=1", "hasn't committed x=1"),
         ("apply_error_skips", "but S2 has count=6", "S2 is simply behind"),
         ("compact_uncommitted", "S2 hasn't applied", "S2 has applied"),
         ("no_sessions", "count=20", "count=15"),
-        ("conflict_term_of_leader", "S1 is missing some of the leader's entries", "S1 has all of the leader's entries"),
-        ("heartbeats_one_by_one", "has started an election", "S1 leads term 1"),
+        (
+            "conflict_term_of_leader",
+            "S1 is missing some of the leader's entries",
+            "S1 has all of the leader's entries",
+        ),
+        ("heartbeats_one_by_one", "has started an election", "S1 is the leader in term 1"),
         ("no_log_check", "S3 won term 2 without a=1", "None of Raft's guarantees are violated"),
     ],
 )

@@ -128,7 +128,7 @@ class TestWindow:
         dialog.form.start.setValue(dialog.form.end.value() - 2)
         self.click_export(dialog)
         choose_file(person, tmp_path / "nowhere" / "a.gif")
-        assert "The animation was not saved" in person.status
+        assert "Couldn't save the animation" in person.status
 
     @pytest.mark.slow
     def test_cancelling_the_export_writes_no_file(self, person: Person, tmp_path: Path) -> None:

@@ -158,7 +158,7 @@ def test_export_says_if_the_page_omits_choices(tmp_path, monkeypatch, most, warn
     run, out = tmp_path / "run.raft", tmp_path / "run.html"
     run.write_text(f"raft 1\n{BRANCHES}", encoding="utf-8")
     result = CliRunner().invoke(export, [str(run), str(out), "--choices-at", "80"])
-    assert (result.exit_code, "omits" in result.output) == (0, warning)
+    assert (result.exit_code, "will leave out" in result.output) == (0, warning)
 
 
 @pytest.mark.slow

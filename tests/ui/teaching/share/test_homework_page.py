@@ -83,7 +83,9 @@ def test_a_prediction_has_no_caption_about_an_earlier_event(tmp_path):
 @pytest.mark.slow
 def test_a_candidate_who_is_asked_for_a_vote_sees_its_own_vote(tmp_path):
     lesson = "---\ntitle: Rivals\nservers: 5\nshow: voted_for\n---\n" + RIVALS
-    assert "voted S4" in str(drawn_texts(tmp_path, parts_of(tmp_path, lesson=lesson)[0]["rest"]))
+    assert "voted for S4" in str(
+        drawn_texts(tmp_path, parts_of(tmp_path, lesson=lesson)[0]["rest"])
+    )
 
 
 def test_the_key_is_no_plain_text(tmp_path):

@@ -138,4 +138,4 @@ def test_the_dot_of_the_curve_is_the_shown_run(show):
 
 
 def test_the_caption_counts_no_runs_before_the_first_results(show):
-    assert "in several runs of each setting" in show(WITH_CURVE).view.curve.caption.text()
+    assert "with several runs per setting" in show(WITH_CURVE).view.curve.caption.text()

@@ -102,7 +102,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "lesson-reset", "Restart step", "Lessons", ("Ctrl+Shift+R",),
-        "Start this step over. What you've done so far is kept in a separate branch.",
+        "Reset the current step and start it over. What you've done so far is kept in a separate branch.",
         lambda c: c.get(LessonController).steps.reset(), _in_lesson,
     ),
     WindowCommand(

@@ -39,7 +39,7 @@ def test_a_case_that_shows_disks_says_what_is_not_saved(qapp) -> None:
     moves = *LATE_RESPONSE[:2], "copy S1 -> S2"
     step = case_step(moves).replace("```{case}", "```{watch}\nshow: memory\n```\n\n```{case}")
     lesson = start_lesson(step, case_head("log_not_persisted")).lesson
-    assert "on disk still log []" in handout(lesson)
+    assert "disk still has log []" in handout(lesson)
 
 
 def test_only_the_solutions_judge_the_moves(printed) -> None:

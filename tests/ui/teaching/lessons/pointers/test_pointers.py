@@ -115,7 +115,9 @@ def test_only_a_passenger_with_a_seat_has_a_ticket(window, lesson):
 
 def test_a_pointer_draws_what_the_stage_would_have_forgotten(broken):
     later = block("do", "request y=1 to S1 from C2\nrun 200ms")
-    assert broken(later + links("client:C1", "text:S2 voted S1", "text:S3 applied up to #3")) == []
+    assert (
+        broken(later + links("client:C1", "text:S2 voted for S1", "text:S3 applied up to #3")) == []
+    )
 
 
 def test_absent_things_are_errors(broken):
