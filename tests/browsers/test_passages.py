@@ -49,6 +49,8 @@ A majority has voted.
 ```
 """
 
+REASON = "vote for S1. You hadn't voted in term 1."
+
 END = "\n# End\n\nThat is all.\n"
 
 
@@ -121,17 +123,22 @@ def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     assert page.texts(".ending-diagram canvas")
     page.click("[name=cards-or-diagram]")
     assert len(page.texts(".endings canvas")) == 2
-    assert "vote for S1, because" not in page.text(".own-story")
+    assert REASON not in page.text(".own-story")
 
 
 def test_rafts_reason_follows_the_story_of_a_wrong_decision(page):
     answer(page, "No")
-    assert "vote for S1, because" in page.text(".verdict .explanation")
+    assert f"In Raft, you would {REASON}" in page.text(".verdict .explanation")
 
 
-def test_a_right_decision_is_explained_as_what_the_student_does(page):
+@pytest.mark.parametrize(
+    ("page", "opening"),
+    [("homework", "You were right to"), ("lesson", "In Raft, you would")],
+    indirect=["page"],
+)
+def test_a_right_decision_is_explained_as_what_the_student_does(page, opening):
     answer(page, "Yes")
-    assert page.text(".verdict .explanation").startswith("You vote for S1, because")
+    assert page.text(".verdict .explanation").startswith(f"{opening} {REASON}")
 
 
 def test_a_careful_decision_is_not_red(page):

@@ -252,7 +252,7 @@ class DecisionQuestion(Question):
     def posed(self, decision: OpenDecision, servers: int) -> "DecisionQuestion":
         """Return the question about this decision, in a cluster with this number of servers."""
         text = decision_text.question_text(decision, self.own_question)
-        because = f"{decision_text.verdict_text(decision, decision.right)} {self.because}".strip()
+        because = f"{decision_text.verdict_text(decision)} {self.because}".strip()
         linked = self.linked_text and str(decision_text.question_text(decision, self.linked_text))
         return attrs.evolve(
             self,
