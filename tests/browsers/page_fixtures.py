@@ -9,6 +9,7 @@ from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.model.motion import AT_REST, MotionClock
+from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.page import STAGE
 from tests.browsers.browser import BROWSERS, LAPTOP, Browser
 
@@ -45,3 +46,15 @@ def browser(started: Browser) -> Browser:
 def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
     subject = shown_caption(session, session.told_moment).subject
     return attrs.evolve(still_frame(session.moment, subject=subject), clock=clock)
+
+
+def message_description(sign) -> str:
+    """Return how a page describes a message in the ring: its kind, and then its words, if it shows any."""
+    kind, words = TITLES[kind_of(sign.trajectory.look)], sign.face.words
+    return f"{kind}: {words}" if words.strip("?") else kind
+
+
+def described_messages(browser: Browser) -> list[str]:
+    """Return the page's descriptions of the messages in flight."""
+    lines = (line for line in browser.texts(".unseen li") if not line.startswith("Lost: "))
+    return [line for line in lines if line.partition(": ")[0] in TITLES.values()]

@@ -22,7 +22,7 @@ def test_steps_show_each_note_of_a_scenario(browser, tmp_path):
     browser.open(write_page(tmp_path / "run.html", whole(session)))
     browser.press(Keys.HOME)
     said = ""
-    while browser.text("#play") != "Again":
+    while browser.text("#play") != "Replay":
         said += browser.run(STEP)
     for note in session.narration.notes(session.moment):
         assert note.mark.note in said

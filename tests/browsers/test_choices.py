@@ -40,7 +40,7 @@ def test_a_reader_chooses_and_chooses_again_on_a_phone(browser, page):
     assert offered_at(browser, 200) == [UNCHANGED, "Restart S1"]
     assert "S1: crashed" in browser.text(".unseen li")
     browser.click(".chooser button", "Restart S1")
-    browser.wait_until(lambda: browser.text("#play") == "Again")
+    browser.wait_until(lambda: browser.text("#play") == "Replay")
     browser.click(".chooser button", "Choose again")
     assert offered_at(browser, 200) == [UNCHANGED, "Restart S1"]
     browser.click(".chooser button", "Previous choice")

@@ -89,7 +89,7 @@ def test_a_page_says_what_to_do_if_its_script_is_blocked(browser, page, tmp_path
         saved_again(browser, page, tmp_path) if is_copy else page, policy=policy
     ) as address:
         browser.driver.get(address)
-    assert "download this file" in browser.find("body").text
+    assert "download the file" in browser.find("body").text
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_a_page_says_that_its_file_was_changed(browser, page, tmp_path, edit):
     copy = tmp_path / "edited.html"
     copy.write_text(edit(page.read_text(encoding="utf-8")), encoding="utf-8")
     browser.driver.get(copy.as_uri())
-    assert "file was changed" in browser.find("body").text
+    assert "its file changed" in browser.find("body").text
 
 
 def test_a_page_that_plays_does_not_ask_for_a_download(browser, page):

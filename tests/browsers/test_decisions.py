@@ -38,10 +38,10 @@ def test_a_deciding_reader_sees_neither_the_past_nor_the_network(qapp, browser, 
 def test_the_facts_of_a_decision_wait_until_they_are_true(qapp, browser, tmp_path):
     (shared,) = prepared(slide_of("RequestVote S3 -> S2")).shared_runs("Mine")
     browser.open(write_page(tmp_path / "page.html", shared))
-    assert "You have voted for S1" not in browser.text("body")
+    assert "You've already voted for S1" not in browser.text("body")
     browser.press(Keys.END)
     browser.wait_until(lambda: browser.texts(".question"))
-    assert "You have voted for S1" in browser.text(".question")
+    assert "You've already voted for S1" in browser.text(".question")
 
 
 def test_a_wrong_decision_in_a_teachers_moment_plays_up_to_the_rule(qapp, browser, tmp_path):

@@ -8,13 +8,14 @@ from selenium.webdriver import Keys
 from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.page import TEXT_SCALE
 from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures
     EVENTFUL,
     PARTS,
     browser,
+    described_messages,
     frame_of,
+    message_description,
     started,
 )
 from tests.ui.teaching.share.pages import session_of, whole, write_page
@@ -34,15 +35,11 @@ RUNS = {
 def messages_of_window(session) -> list[str]:
     """Return the descriptions of the tokens and the dots in the ring."""
     picture = cluster_picture(frame_of(session), PARTS.ring[2:], TEXT_SCALE)
-    return sorted(
-        f"Says: {sign.face.words}" if sign.face.words else TITLES[kind_of(sign.trajectory.look)]
-        for sign in picture.messages
-    )
+    return sorted(map(message_description, picture.messages))
 
 
 def messages_of_page(browser) -> list[str]:
-    lines = browser.texts(".unseen li")
-    return sorted(line for line in lines if line.startswith("Says: ") or line in TITLES.values())
+    return sorted(described_messages(browser))
 
 
 @pytest.mark.parametrize("run", RUNS)
@@ -56,6 +53,7 @@ def test_a_paused_page_shows_the_same_messages_as_the_window(browser, qapp, tmp_
         in_page[time_us] = messages_of_page(browser)
         in_window[time_us] = messages_of_window(session)
     assert in_page == in_window
+    assert any(in_page.values())
 
 
 def test_a_page_that_stops_by_itself_shows_the_resting_caption(browser, qapp, tmp_path):
@@ -63,6 +61,6 @@ def test_a_page_that_stops_by_itself_shows_the_resting_caption(browser, qapp, tm
     session.go_to_end()
     browser.open(write_page(tmp_path / "run.html", whole(session)))
     browser.press(*"+" * 12, Keys.SPACE)
-    browser.wait_until(lambda: browser.text("#play") == "Again")
+    browser.wait_until(lambda: browser.text("#play") == "Replay")
     assert browser.texts(".sentence, .rest") == [*map(str, resting_caption(session).headline.lines)]
     assert len(messages_of_page(browser)) == len(session.moment.state.flights) > 0

@@ -33,7 +33,15 @@ from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.teaching.share.page import TEXT_SCALE
 from tests.browsers.browser import LAPTOP, PHONE, Browser
-from tests.browsers.page_fixtures import EVENTFUL, PARTS, browser, frame_of, started
+from tests.browsers.page_fixtures import (
+    EVENTFUL,
+    PARTS,
+    browser,
+    described_messages,
+    frame_of,
+    message_description,
+    started,
+)
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
 from tests.ui.teaching.share.pages import (
@@ -95,7 +103,7 @@ def test_a_page_leaves_time_to_read_each_headline(browser, eventful):
 def test_a_page_plays_to_its_end_with_another_speed(browser, eventful):
     browser.open(eventful)
     browser.press(*"+" * 12, Keys.SPACE)
-    browser.wait_until(lambda: browser.text("#play") == "Again")
+    browser.wait_until(lambda: browser.text("#play") == "Replay")
     assert browser.time_ms == 1200
 
 
@@ -156,9 +164,12 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             assert [
                 line for line in shown if re.match(r"S\d(:|, entry)", line)
             ] == servers + entries
-            tokens = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE).tokens
-            words = [f"Says: {sign.face.words}" for sign in tokens if sign.face.words]
-            assert [line for line in shown if line.startswith("Says: ")] == words
+            picture = cluster_picture(frame, PARTS.ring[2:], TEXT_SCALE)
+            messages, tokens = described_messages(browser), map(message_description, picture.tokens)
+            assert sorted(messages) == sorted(map(message_description, picture.messages))
+            assert [line for line in messages if ": " in line] == [
+                line for line in tokens if ": " in line
+            ]
             assert said(browser) == said_in(window)
 
 
@@ -427,8 +438,8 @@ def test_a_step_shows_the_bars_of_its_clients_as_far_as_it_has_played(browser, t
 def test_readers_mark_several_servers_and_then_answer(browser, tmp_path):
     shared = shared_step(sample_lessons.lesson(point_lessons.SERVERS, point_lessons.HEAD), 0)
     browser.open(write_page(tmp_path / "a.html", shared))
-    assert browser.texts(".choices button:disabled") == ["Answer with the marked ones"]
-    for text in ("S1", "S2", "S4", "S2", "Answer with the marked ones"):
+    assert browser.texts(".choices button:disabled") == ["Submit answer"]
+    for text in ("S1", "S2", "S4", "S2", "Submit answer"):
         browser.click(".choices button", text)
     browser.wait_until(lambda: browser.text(".verdict"))
     assert "S1, S2, S3" in browser.text(".verdict")

@@ -19,6 +19,6 @@ def test_a_page_shows_rows_and_the_result_of_a_move_until_the_clock_runs(browser
     browser.open(write_page(tmp_path / "run.html", whole(session)))
     browser.go_to(rest_us)
     assert result in " ".join(browser.texts(".sentence, .rest"))
-    assert "S5, leader, term 4 · voted S5" in browser.texts(".unseen li")
+    assert "S5, leader, term 4 · voted for S5" in browser.texts(".unseen li")
     browser.go_to(rest_us + ms(50))
     assert result not in " ".join(browser.texts(".sentence, .rest"))
