@@ -61,7 +61,7 @@ def test_each_included_scenario_is_the_same_after_writing_and_reading(name: str)
     assert_same_histories(found.history, player.history)
     # A recording cannot be repeated, so it only suspects a cause.
     violations = [
-        attrs.evolve(violation, account=violation.explanation.replace("cause is", "cause can be"))
+        attrs.evolve(violation, account=violation.explanation.replace("cause is", "cause may be"))
         for violation in checker.violations
     ]
     assert (found.title, found.violations) == (scenario.title, violations)

@@ -79,7 +79,7 @@ def _uncommitted(course: RequestCourse) -> list[RequestFinding]:
     if count and count.is_plain and len(count.groups) == 1 and not count.is_reached:
         have, need = len(count.agreed), count.needed_text
         template = (
-            f"has counted only {have} of the {need} copies it needs to <commit> the entry"
+            f"has counted only {have} of the {need} copies it needs to <commit> it"
             if have
             else template
         )
