@@ -84,7 +84,7 @@ def test_without_a_screen_the_report_is_printed(
 ) -> None:
     monkeypatch.setattr(app, "has_screen", lambda: False)
     assert app.show(*map(str, write_etcd_logs(tmp_path))) == 0
-    assert "n2 became the leader of term 3" in capsys.readouterr().out
+    assert "n2 became leader of term 3" in capsys.readouterr().out
 
 
 @pytest.mark.slow

@@ -58,7 +58,7 @@ def test_the_dialog_tells_what_a_wrong_answer_will_show(person: Person, tmp_path
     preview = dialog_of(person).preview
     while preview.search.isActive():
         QApplication.processEvents()
-    assert "will show harm" in preview.label.text()
+    assert "leads to harm" in preview.label.text()
 
 
 def test_the_dialog_tries_a_newly_chosen_decision(person: Person, tmp_path: Path) -> None:

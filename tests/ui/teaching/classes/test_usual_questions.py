@@ -120,7 +120,7 @@ def test_what_is_safe_names_the_passengers(person: Person) -> None:
     present_slide(person, "Backup: A booking without a majority").detours.toggle_answer("safety")
     assert (
         person.window.controller.given_caption_text
-        == "Ann's booking is safe. Bob's booking can be lost."
+        == "Ann's booking is safe. Bob's booking could still be lost."
     )
 
 
@@ -171,7 +171,7 @@ def test_the_running_clock_replaces_the_first_sentence(person: Person) -> None:
 @pytest.mark.usefixtures("shipped")
 def test_an_incident_continues_the_run_of_sliders(person: Person) -> None:
     ask_at_sliders(person, "A story…", "A client retries a write with a new leader")
-    assert "Ann has one seat" in person.window.class_plans.show.detours.story.outcome
+    assert "Ann got just one seat" in person.window.class_plans.show.detours.story.outcome
 
 
 @pytest.mark.usefixtures("shipped")

@@ -121,7 +121,7 @@ def test_the_main_path_alone_completes_the_count(person):
     finish(person.window.lessons.progress.store, 1, 2, 3, 4, *range(6, 19))
     person.home("")
     bar = person.window.home.page.sheet.findChild(CourseProgress)
-    assert bar.accessibleName().startswith("17 of 17 lessons · ")
+    assert bar.accessibleName().startswith("17 of 17 core lessons done\n")
 
 
 @pytest.mark.long

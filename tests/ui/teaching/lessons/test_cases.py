@@ -90,7 +90,7 @@ def test_a_legal_move_is_explained_and_stays_on_the_stage(person):
     accuse(person, 5, 0)
     assert card(person).selected == 5
     assert card(person).moves.rows[5].text(1).endswith(LEGAL)
-    assert "S3 voted for S2, because" in words(panel(person))
+    assert "S3 voted for S2 because" in words(panel(person))
 
 
 def test_a_case_resumes_at_the_verdict_on_an_accused_move(person):

@@ -106,7 +106,7 @@ def test_a_follower_that_commits_sees_only_the_commit_index_before_logs_are_comp
 @both_ways
 def test_the_reason_for_a_commit_names_the_term_of_the_entry_only_if_taught(is_taught):
     assert (
-        "own term" in deciding("leader's commit", is_taught).current.question.because
+        "your current term" in deciding("leader's commit", is_taught).current.question.because
     ) == is_taught
 
 

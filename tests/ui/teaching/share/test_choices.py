@@ -134,7 +134,7 @@ def test_a_page_omits_the_branches_beyond_its_limit(monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("text", "cause"), [(QUIET, "outside the page"), ("cluster 21\nat 1ms", "at most 20 servers")]
+    ("text", "cause"), [(QUIET, "outside the page"), ("cluster 21\nat 1ms", "up to 20 servers")]
 )
 def test_impossible_choices_are_refused(text, cause):
     with pytest.raises(ShareError, match=cause):
@@ -170,6 +170,7 @@ def test_the_window_says_how_many_choices_a_page_omits(shared_window, monkeypatc
     person, run = shared_window.open(session), with_choices(whole(session))
     save_page(person.window.context, "Run", [run])
     assert (
-        f"omits {possible - len([*run.played.all_stretches()])} choice" in person.question().details
+        f"will leave out {possible - len([*run.played.all_stretches()])} choice"
+        in person.question().details
     )
     person.answer("cancel")

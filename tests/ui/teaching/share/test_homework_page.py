@@ -73,7 +73,7 @@ def test_without_entries_the_rows_show_the_votes(tmp_path):
     step = "# Term\n```{predict} Which server leads?\nanswer: leader\nuntil: any_leader\n```\n"
     lesson = f"---\ntitle: Empty\nservers: 5\ncluster: no_op=off\nshow: voted_for\n---\n{step}"
     picture = parts_of(tmp_path, lesson=lesson)[0]["playback"][-1]
-    assert "· voted S" in str(drawn_texts(tmp_path, picture))
+    assert "· voted for S" in str(drawn_texts(tmp_path, picture))
 
 
 def test_a_prediction_has_no_caption_about_an_earlier_event(tmp_path):
