@@ -43,7 +43,7 @@ class TestCommand:
         ("arguments", "words"),
         [
             (("new-leader", "a.mp4"), "must end in .html, .gif"),
-            (("no-such", "a.gif"), "“no-such” not found"),
+            (("no-such", "a.gif"), "lesson named “no-such”"),
             (("new-leader", "a.gif", "--from", 300, "--to", 200), "nothing happens between"),
             (("new-leader", "nowhere/a.gif", "--from", 440, "--to", 442), "can't write"),
         ],

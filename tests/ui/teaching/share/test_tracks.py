@@ -347,7 +347,7 @@ def test_before_a_question_a_whiteboard_begins_with_the_sentence_of_the_window()
         0, stretch.moment(stretch.end.count, NO_SECRETS.only_facts), (), lacks_leader=True
     )
     (sentence,) = tracks.data["events"][2]
-    assert table.rows[sentence] == "The cluster has no leader."
+    assert table.rows[sentence] == "The cluster doesn't have a leader."
 
 
 @pytest.mark.slow
