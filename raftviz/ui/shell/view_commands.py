@@ -311,7 +311,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand.for_panel(
         PanelId.TRY_A_SETTING, "View", (),
-        "Drag a slider to see the effect of pipelining, batching, latency, PreVote or a slow disk.",
+        "What if you change pipelining, batching, latency, or PreVote, or have a slow disk? Drag a slider to find out.",
     ),
     WindowCommand.for_panel(
         PanelId.ELECTION_TIMEOUTS, "View", ("Shift+F5",),

@@ -57,7 +57,7 @@ def test_the_result_changes_before_the_user_releases_the_slider(show, qtbot):
         QTest.mouseMove(slider, QPoint(slider.width() + 50, 5))
     headline = sheet.sliders.headline.text()
     QTest.mouseRelease(slider, LEFT)
-    assert " ".join(headline.split()) == "All tickets after 108 ms"
+    assert " ".join(headline.split()) == "All tickets arrived within 108 ms"
 
 
 def test_each_click_toggles_a_switch(show):
