@@ -1,6 +1,5 @@
 """The subjects of *Why?*: events, violations, fields and recordings."""
 
-
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
