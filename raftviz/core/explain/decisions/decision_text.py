@@ -93,7 +93,7 @@ def verdict_title(decision: OpenDecision, answer: int) -> str:
         return "The log ends up the same this time, but Raft never deletes a matching entry"
     if decision.why_harmless(answer):
         return "Safe here, but not Raft's rule"
-    return "Unsafe" if decision.is_unsafe(answer) else "Safe, but too cautious"
+    return "Unsafe" if decision.is_unsafe(answer) else "Safe, but too careful"
 
 
 def answer_line(answer: str, *, is_right: bool | None = None) -> str:
