@@ -201,6 +201,7 @@ REWORDED = (
     ("goes back to #{index}", "retries from #{index}"),
     ("handed over too early", "transferred leadership too early"),
     ("confirmed too early", "confirmed a request too early"),
+    ("#{index} with this copy confirmed by", "copies of #{index}, counting this one"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -56,7 +56,7 @@ def wrong_votes(moments):
         for row in table.rows:
             host = moment.state.hosts[row.server]
             vote = (host.disk.durable if host.status is CRASHED else host.server).voted_for
-            expected = [f"voted for {moment.naming.name(vote)}"] if vote else ["", "no vote"]
+            expected = [f"voted for {moment.naming.name(vote)}"] if vote else ["", "hasn't voted"]
             if table.you in (0, row.server) and row.head.vote not in expected:
                 yield moment.count, row.server, row.head.vote
 

@@ -77,6 +77,8 @@ class Tally(NamedTuple):
     @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
+        if self.entry_index and self.hides_need and self.includes_arriving:
+            return f"copies of {self.label}, counting this one"
         return f"copies of {self.title}" if self.entry_index else self.title
 
     @property

@@ -18,8 +18,8 @@ EXPIRED = (
 
 
 def test_the_caption_tells_a_repeat_from_the_first_entry():
-    assert sentence(board(REPEATED, SEATS)).endswith(
-        "again because the request was a retry. No other server has entry 2 yet."
+    assert sentence(board(REPEATED, SEATS)) == (
+        "S1 received a retry and appended Bob's booking again. No other server has entry 2 yet."
     )
 
 
