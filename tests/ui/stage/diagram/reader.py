@@ -241,7 +241,7 @@ class DiagramReader:
                 for it in self._answers(mark, -inf, sign.term)
                 if "would vote" in it.texts("yes")
             }
-            willing |= self._agreed_before_start(mark, "would vote for", "would")
+            willing |= self._agreed_before_start(mark, "would vote for", r"I would\b")
             require(
                 self._is_majority(mark, "pre-vote", willing), "an election lacks pre-votes", mark
             )
