@@ -86,7 +86,8 @@ def _best_place(
             continue
         if place.is_tight:
             return crossed or place
-        if _is_on_curve(plan, tally.server, place.box):
+        covers_words = any(place.box.touches(area.caption) for area in plan.sides)
+        if (crossed and covers_words) or _is_on_curve(plan, tally.server, place.box):
             continue
         if not _is_crossed(place.box, curves):
             return place
