@@ -183,10 +183,11 @@ class CardMoves:
         for offer, is_quiet in chosen:
             group = first if isinstance(offer.action, acts.FinishWrite) else last
             group.append(_ArrivalButton(offer.action, offer.label, is_quiet))
-        votes = self._vote_buttons(server, leader, is_short=False)
-        line = first + votes + [button for button in last if not button.is_quiet]
-        if not visible.fits([*beside, *(button.room or button.label for button in line)]):
-            votes = self._vote_buttons(server, leader, is_short=True)
+        for short_label in ("", "Vote for {}?", "Elect {}?"):
+            votes = self._vote_buttons(server, leader, short_label)
+            line = first + votes + [button for button in last if not button.is_quiet]
+            if visible.fits([*beside, *(button.room or button.label for button in line)]):
+                break
         for number, button in enumerate(first + votes + last):
             if button.move is not None:
                 words = (button.label,)
@@ -227,17 +228,17 @@ class CardMoves:
             if rival not in (server, leader) and missing_indexes(self._cluster, rival, server):
                 yield moves.copy_offer(self.state.moment, rival, server)
 
-    def _vote_buttons(self, server: int, leader: int, *, is_short: bool) -> list[_ArrivalButton]:
+    def _vote_buttons(self, server: int, leader: int, short_label: str) -> list[_ArrivalButton]:
         """Return a place for each candidate, so that a click on one button does not move the others."""
         moment, buttons = self.state.moment, []
         for election in self._elections:
             room = moves.vote_offer(moment, election.candidate, server).label
-            if is_short:
-                room = f"Vote for {moment.naming.name(election.candidate)}?"
+            if short_label:
+                room = short_label.format(moment.naming.name(election.candidate))
             offer, is_quiet = next(self._votes(election, server, leader), (None, False))
             if offer is None or offer.obstacle:
                 buttons.append(_ArrivalButton(None, room))
-            elif is_short:
+            elif short_label:
                 label = {"reach-all": "Ask all", "timeout": "Time out"}.get(offer.id, room)
                 buttons.append(_ArrivalButton(offer.action, label, is_quiet, room))
             else:
@@ -272,9 +273,8 @@ class CardMoves:
         moment, candidate = self.state.moment, election.candidate
         offer, name = moves.vote_offer(moment, candidate, server), moment.naming.name
         if server not in moves.unasked_voters(moment, election):
-            offer = attrs.evolve(
-                offer, label=f"Ask {name(server)} again to vote for {name(candidate)}"
-            )
+            # This label has to fit in the place of the first request's label.
+            offer = attrs.evolve(offer, label=f"Resend {name(candidate)}'s request")
         is_shown = self._shows_rivals or candidate == self._selected
         if is_shown or not (leader or server in self._leaders):
             yield offer, not is_shown
