@@ -179,7 +179,7 @@ def test_the_column_of_the_values_is_as_wide_as_its_texts():
     ("text", "spare"),
     [
         ("✓ votes for S3 · same last term (1) · same log length (4)", 1),
-        ("✓ votes for S3 · same last term · same log length", 1),
+        ("✓ votes for S3 · same last term · same length", 1),
         ("✓ votes for S3", 100),
     ],
 )

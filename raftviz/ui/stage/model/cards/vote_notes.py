@@ -146,7 +146,8 @@ def _compared(name: str, what: str, of_candidate: int, of_voter: int) -> Compari
     """Say how the log or a term of the candidate ``name`` compares with the voter's."""
     if of_candidate == of_voter:
         same = "same log length" if what == "log" else f"same {what}"
-        return ComparisonPart(f"{same} ({of_voter})", same)
+        short = "same length" if what == "log" else same
+        return ComparisonPart(f"{same} ({of_voter})", short)
     less, more = ("shorter", "longer") if what == "log" else ("lower", "higher")
     words = f"{name}'s {what} is {less if of_candidate < of_voter else more}"
     return ComparisonPart(f"{words} ({of_candidate} vs. {of_voter})", words)
