@@ -1,4 +1,4 @@
-"""What a message says, in a few words: “vote for me?”, “no: voted S2”, “stored #4”.
+"""What a message says, in a few words: “vote for me?”, “no: voted for S2”, “stored #4”.
 
 A response does not contain its reason. So the words come from the event in which the sender decided.
 """

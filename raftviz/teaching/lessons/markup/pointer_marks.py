@@ -19,7 +19,7 @@ POINTER_EXAMPLES = {
     "side": "S2",
     "island": "S2",
     "button": "S2 Crash",
-    "text": "S2 voted S1",
+    "text": "S2 voted for S1",
     "fact": "leader == S2",
 }
 """The kinds of pointers, each with a possible target."""

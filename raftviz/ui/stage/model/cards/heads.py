@@ -37,7 +37,7 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def stored(self) -> str:
-        """The term and the vote, such as “term 3 · voted S1”."""
+        """The term and the vote, such as “term 3 · voted for S1”."""
         return self.stored_wordings[0]
 
     @property
