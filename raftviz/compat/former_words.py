@@ -174,7 +174,7 @@ REWORDED = (
     ("({entry} with it)", "(along with {entry})"),
     ("({key}={value} with it)", "(along with {key}={value})"),
     ("sent before", "sent earlier"),
-    ("answer arrives", "response arrives"),
+    ("answer arrives", "result arrives"),
     ("answered earlier", "responded earlier"),
     ("asks again at", "retries with"),
     ("again", "retry"),

@@ -193,7 +193,7 @@ def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> str:
         line = f"In the end, {goal.who} {goal.missed}."
     if passengers := [*dict.fromkeys(filter(None, booked))]:
         wait = (
-            "are still waiting for their tickets"
+            "are still waiting for tickets"
             if passengers[1:]
             else f"is still waiting for {ticket_words(passengers[0])}"
         )

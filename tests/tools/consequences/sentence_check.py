@@ -640,7 +640,7 @@ def waits_for_you(run, server):
     return server in (*moving, *(to for write in writes for to, _ in write.messages))
 
 
-@says("<words> are still waiting for their tickets")
+@says("<words> are still waiting for tickets")
 def clients_wait(run, passengers):
     return all(client_waits(run, passenger) for passenger in re.split(", | and ", passengers))
 

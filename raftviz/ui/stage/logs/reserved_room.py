@@ -147,7 +147,8 @@ def _head_width(head: RowHead, *, is_short: bool) -> float:
     first = name + (role + (_width(f"{head.label} ") if head.label else 0)) * (
         1 if is_short else 1.1
     )
-    stored = head.stored_wordings[-1] if is_short else head.stored
+    # The third wording is a last resort, for which no room is planned.
+    stored = head.stored_wordings[:2][-1] if is_short else head.stored
     symbol = _SLIDE_SYMBOL if head.form else 0
     return max(symbol + max(first, _width(stored)), _width("tickets")) + 0.8
 

@@ -84,7 +84,8 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if not self.asked:
             return ("",)
         waiting = f"waiting on {self.asked}"
-        short = waiting, f"→ {self.asked}" if self.names_server else "waiting"
+        shortest = f"→ {self.asked}" if self.names_server else "waiting"
+        short = waiting, f"awaits {self.asked}", shortest
         return short if self.is_passenger else (f"{waiting} for {self.command}", *short)
 
     @property

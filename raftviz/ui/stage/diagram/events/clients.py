@@ -178,7 +178,7 @@ class ClientNotes:
         """Return the mark of an awaited result, or of a request that is on its way at the end."""
         scope, record = self._scope, self._end.branch[number]
         if number == scope.story.awaited and (result := ended_flight(record)):
-            note = LaneNote("words", "response arrives")
+            note = LaneNote("words", "result arrives")
             return EventMark(number, result.source, Kind.DETAIL, notes=(note,))
         ends_story = scope.other.end and number == scope.end.count - 1
         for flight in record.flights:

@@ -42,11 +42,15 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
 
     @property
     def stored_wordings(self) -> tuple[str, ...]:
-        """The term and the vote, and then a shorter wording of both."""
+        """The term and the vote, and then shorter wordings of both."""
         if not self.term_text:
             return (self.vote,)
         term, vote = self.term_text, self.vote and f" · {self.vote}"
-        return f"term {term}{vote}", f"t{term}{vote}"
+        return (
+            f"term {term}{vote}",
+            f"t{term}{vote}",
+            f"t{term}{vote.replace('voted for', 'vote:')}",
+        )
 
 
 def head_of(state: StageState, host: Host) -> RowHead:
