@@ -68,11 +68,12 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
     @property
     def statuses(self) -> tuple[str, ...]:
         """Complete wordings of what the client waits for or got, the longest first."""
+        places = f"awaits {self.asked}", f"→ {self.asked}" if self.names_server else "waiting"
         if self.is_rejected:
             return f"rejected by {self.asked}", "rejected"
         if self.is_deleted:
             deleted = f"waiting, but {self.asked} deleted the entry", "entry deleted"
-            return (*deleted, f"→ {self.asked}") if self.names_server else deleted
+            return (*deleted, *places) if self.names_server else deleted
         if self.receipts:
             receipts = ", then ".join(self.receipts)
             clause = f"{self.verb} {receipts}".lstrip()
@@ -84,8 +85,7 @@ class ClientState(msgspec.Struct, frozen=True, gc=False):
         if not self.asked:
             return ("",)
         waiting = f"waiting on {self.asked}"
-        shortest = f"→ {self.asked}" if self.names_server else "waiting"
-        short = waiting, f"awaits {self.asked}", shortest
+        short = waiting, *places
         return short if self.is_passenger else (f"{waiting} for {self.command}", *short)
 
     @property

@@ -28,7 +28,8 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     if min(whole.h, whole.w - 8) < size:
         return
     ends = _TICKET_ENDS * (bool(state.receipts) and not (sign.button or state.is_error))
-    status = _status(sign, whole.w - 0.5 * size - ends, typeface) if whole.h >= 2.2 * size else ""
+    margin = 4 + ends if ends else 0.5 * size
+    status = _status(sign, whole.w - margin, typeface) if whole.h >= 2.2 * size else ""
     # The words matter more than a large figure.
     needed = 0 if sign.button else typeface.width(status, size) + ends
     padded = needed + 0.6 * size * bool(ends)
