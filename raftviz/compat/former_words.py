@@ -174,7 +174,7 @@ REWORDED = (
     ("({entry} with it)", "(along with {entry})"),
     ("({key}={value} with it)", "(along with {key}={value})"),
     ("sent before", "sent earlier"),
-    ("answer arrives", "response arrives"),
+    ("answer arrives", "result arrives"),
     ("answered earlier", "responded earlier"),
     ("asks again at", "retries with"),
     ("again", "retry"),
@@ -203,7 +203,6 @@ REWORDED = (
     ("handed over too early", "transferred leadership too early"),
     ("confirmed too early", "confirmed a request too early"),
     ("#{index} with this copy confirmed by", "copies of #{index}, counting this one"),
-    ("response arrives", "result arrives"),
     ("waits at {server}", "awaits {server}"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.

@@ -156,8 +156,8 @@ class LogChoice:
             )
         return (
             f"{start} about Raft that raftviz recognizes. raftviz can read these logs: {known_programs()}. For "
-            "any other program, describe its lines in a pattern. Use --pattern, or choose Home › Build your "
-            "own Raft › Import a log… in the app"
+            "any other program, describe its lines in a pattern. Use --pattern, or choose "
+            "Home › Build your own Raft › Import a log… in the app"
         )
 
 

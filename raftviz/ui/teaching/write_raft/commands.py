@@ -7,8 +7,8 @@ from raftviz.ui.teaching.write_raft.controller import LabController
 
 
 @requires(
-    "You aren't watching a run where your code fails. To write Raft's rules yourself, choose Home › Build "
-    "your own Raft › Write Raft."
+    "You aren't watching a run where your code fails. To write Raft's rules yourself, choose "
+    "Home › Build your own Raft › Write Raft."
 )
 def _is_watching(context: AppContext) -> bool:
     return context.get(LabController).is_watching

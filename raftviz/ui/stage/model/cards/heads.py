@@ -34,6 +34,7 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
     side: int = 0
     form: BodyForm | None = "blank"
     """The form of the server's symbol. The row of a request has none."""
+    voted_for: str = ""
 
     @property
     def stored(self) -> str:
@@ -46,11 +47,8 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
         if not self.term_text:
             return (self.vote,)
         term, vote = self.term_text, self.vote and f" · {self.vote}"
-        return (
-            f"term {term}{vote}",
-            f"t{term}{vote}",
-            f"t{term}{vote.replace('voted for', 'vote:')}",
-        )
+        short = f" · vote: {self.voted_for}" if vote and self.voted_for else vote
+        return f"term {term}{vote}", f"t{term}{vote}", f"t{term}{short}"
 
 
 def head_of(state: StageState, host: Host) -> RowHead:
@@ -73,6 +71,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,
         side=0 if state.backdrop.is_planned else state.backdrop.side_number(host.id),
         form=_form(shown),
+        voted_for=_voted_for(moment, host),
     )
 
 
@@ -96,14 +95,24 @@ def _seen_head(state: StageState, host: Host) -> RowHead:
     return RowHead("The request", "", term, str(term), f"from {name}", form=None)
 
 
+def _voted_for(moment: Moment, host: Host) -> str:
+    """Return who has a server's vote, if that may be shown. A crashed server's vote is on its disk."""
+    is_on_disk = _has_vote_on_disk(host)
+    is_known = moment.secrecy.shows_votes and (is_on_disk or "voted_for" not in host.unknown)
+    candidate = (host.disk.durable if is_on_disk else host.server).voted_for
+    return moment.naming.name(candidate) if is_known and candidate else ""
+
+
+def _has_vote_on_disk(host: Host) -> bool:
+    return host.status is CRASHED and "durable" not in host.unknown
+
+
 def _vote_words(moment: Moment, host: Host) -> str:
-    """Return the vote that a server has. A crashed server has the vote on its disk."""
     if not moment.secrecy.shows_votes:
         return HIDDEN_VOTE if moment.secrecy.question_hides_votes else ""
-    is_on_disk = host.status is CRASHED and "durable" not in host.unknown
-    if "voted_for" in host.unknown and not is_on_disk:
+    if "voted_for" in host.unknown and not _has_vote_on_disk(host):
         return "vote unknown"
-    if candidate := (host.disk.durable if is_on_disk else host.server).voted_for:
-        return f"voted for {moment.naming.name(candidate)}"
+    if candidate := _voted_for(moment, host):
+        return f"voted for {candidate}"
     asked = asked_flight(moment)
     return "hasn't voted" if asked and isinstance(asked.message, RequestVoteRequest) else ""
