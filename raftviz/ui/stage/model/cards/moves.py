@@ -183,6 +183,7 @@ class CardMoves:
         for offer, is_quiet in chosen:
             group = first if isinstance(offer.action, acts.FinishWrite) else last
             group.append(_ArrivalButton(offer.action, offer.label, is_quiet))
+        votes: list[_ArrivalButton] = []
         for short_label in ("", "Vote for {}?", "Elect {}?"):
             votes = self._vote_buttons(server, leader, short_label)
             line = first + votes + [button for button in last if not button.is_quiet]

@@ -109,7 +109,7 @@ def test_a_full_plan_leaves_the_strip_open(person, strip):
     person.window.class_plans.add(*[Slide(1, "A")] * MAX_SLIDES)
     strip.submit()
     assert strip.isVisible()
-    assert f"at most {MAX_SLIDES} slides" in strip.message.text()
+    assert f"more than {MAX_SLIDES} slides" in strip.message.text()
 
 
 def test_a_plan_that_cannot_be_written_asks_for_another_file(person, strip, monkeypatch):
