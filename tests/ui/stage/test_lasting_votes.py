@@ -104,7 +104,8 @@ def test_a_crash_erases_only_a_vote_that_is_not_on_disk(bug, vote):
 
 
 @pytest.mark.parametrize(
-    "change", [{"label": "the slow old server"}, {"vote": "voted for " + "n" * 30}]
+    "change",
+    [{"label": "the slow old server"}, {"vote": "voted for " + "n" * 30, "voted_for": "n" * 30}],
 )
 def test_if_one_vote_has_no_room_no_card_shows_its_vote(change):
     table = table_at(now(played(ELECTED).world))
