@@ -68,4 +68,4 @@ def test_the_dialog_tries_a_newly_chosen_decision(person: Person, tmp_path: Path
     ask_at_last_decision(dialog)
     while dialog.preview.search.isActive():
         QApplication.processEvents()
-    assert "will show" in dialog.preview.label.text()
+    assert "leads to" in dialog.preview.label.text()
