@@ -71,12 +71,12 @@ _LAST_TERMS = "S{message.candidate_id}'s last term {message.last_log_term} %s ow
 EXCERPTS = {
     "second-vote": Excerpt(
         1, "votes again",
-        {(2, Kind.VOTE): "has voted for itself in term {server.current_term}"},
+        {(2, Kind.VOTE): "already voted for itself in term {server.current_term}"},
     ),
-    "leader-stays": Excerpt(2, "does not step down", {(2, Kind.VOTE): _TERMS % ">"}),
-    "forgotten-vote": Excerpt(1, "does not save this vote", mistake=(1, Kind.VOTE)),
+    "leader-stays": Excerpt(2, "doesn't step down", {(2, Kind.VOTE): _TERMS % ">"}),
+    "forgotten-vote": Excerpt(1, "doesn't save this vote", mistake=(1, Kind.VOTE)),
     "early-ticket": Excerpt(
-        2, "answers at once", {(2, Kind.APPEND): "1 copy, needs 2"}
+        2, "answers right away", {(2, Kind.APPEND): "1 copy, needs 2"}
     ),
     "stale-request": Excerpt(
         4, "accepts", {(6, Kind.DELETION): _TERMS % "<"}, last=(6, Kind.DELETION)
@@ -90,7 +90,7 @@ EXCERPTS = {
         last=(9, Kind.COPY), names_terms=True,
     ),
     "outdated-leader": Excerpt(
-        4, "votes for an outdated log", {(4, Kind.VOTE): _LAST_TERMS % "<"},
+        4, "votes for a log that's behind", {(4, Kind.VOTE): _LAST_TERMS % "<"},
         last=(6, Kind.DELETION), names_terms=True,
     ),
     "old-entry": Excerpt(

@@ -249,7 +249,7 @@ def why_not(window: MainWindow) -> QWidget:
     window.context.actions["why"].trigger()
     image_of(window)
     links = window.panels["why"].view.list.links
-    next(link for link in links if "not committed" in link.text()).click()
+    next(link for link in links if "isn't Bob's booking committed" in link.text()).click()
     return window
 
 
