@@ -12,6 +12,7 @@ from PySide6.QtGui import (
     QMouseEvent,
     QPaintDevice,
     QPainter,
+    QResizeEvent,
 )
 from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
@@ -144,6 +145,8 @@ class HistoryList(QListWidget):
         self.present_row = self.last_past_row = -1
         self.theme = LIGHT
         self._digits = 0
+        self._keeps_present = False
+        self.verticalScrollBar().actionTriggered.connect(self._release_present)
         self._row_parts = lru_cache(_CACHED_ROWS)(_row_parts)
         self.setAccessibleName("History")
         self.setAccessibleDescription(
@@ -212,10 +215,21 @@ class HistoryList(QListWidget):
 
     def _scroll_to(self, at: int) -> None:
         """Show a row. The list begins with a whole row, unless this one is too high to be read that way."""
+        self._keeps_present = at == self.present_row
         modes = QListWidget.ScrollMode
         is_too_high = self.isVisible() and self.sizeHintForRow(at) > self.viewport().height()
         self.setVerticalScrollMode(modes.ScrollPerPixel if is_too_high else modes.ScrollPerItem)
         self.scrollToItem(self.item(at))
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Keep the present line in view, unless the user has scrolled away from it."""
+        super().resizeEvent(event)
+        if self._keeps_present and self.present_row >= 0:
+            self._scroll_to(self.present_row)
+
+    def _release_present(self) -> None:
+        self._keeps_present = False
 
     @guarded
     def scrollContentsBy(self, dx: int, dy: int) -> None:

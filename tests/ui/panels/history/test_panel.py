@@ -241,3 +241,28 @@ def test_a_note_ends_before_the_rest_of_the_caption_begins(note, start):
     row = Row(HistoryRowKind.EVENT, "S1 is the leader.", 7, note=note)
     (shown,) = with_omitted([row], 7, ["S1 appended the no-op."])
     assert shown.note == f"{start}S1 appended the no-op."
+
+
+@pytest.mark.slow
+def test_the_present_line_stays_in_view_when_the_text_grows(person):
+    person.window.resize(1366, 768)
+    try:
+        person.window.looks.choose_text_scale(2.0)
+        for _ in range(3):
+            QApplication.processEvents()
+        listed = history(person).list
+        line = listed.visualItemRect(listed.item(listed.present_row))
+        assert line.intersects(listed.viewport().rect())
+    finally:
+        person.window.looks.choose_text_scale(1.0)
+
+
+@pytest.mark.slow
+def test_a_list_that_the_user_has_scrolled_keeps_its_place_when_it_shrinks(person):
+    listed = history(person).list
+    size, bar = listed.size(), listed.verticalScrollBar()
+    bar.triggerAction(bar.SliderAction.SliderToMinimum)
+    listed.resize(size.width(), size.height() // 2)
+    top_row = bar.value()
+    listed.resize(size)
+    assert top_row == 0
