@@ -204,6 +204,7 @@ REWORDED = (
     ("confirmed too early", "confirmed a request too early"),
     ("#{index} with this copy confirmed by", "copies of #{index}, counting this one"),
     ("waits at {server}", "awaits {server}"),
+    ("{old} old and {new} new voters", "old and"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

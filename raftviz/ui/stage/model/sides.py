@@ -151,7 +151,7 @@ def _joint_words(count: QuorumCount, *, hides_conclusions: bool) -> tuple[str, s
     for age, group in zip(("old", "new"), count.groups, strict=True):
         words = f"{len(group.agreed)} of {len(group.voters)} {age}"
         if group.missing != 0 and not hides_conclusions:
-            return f"{words} voters", counted(len(group.agreed), f"{age} voter")
+            return f"{words} voters", words
         full.append(words)
-    old, new = (len(group.agreed) for group in count.groups)
-    return f"{' and '.join(full)} voters", f"{old} old and {counted(new, 'new voter')}"
+    both = " and ".join(full)
+    return f"{both} voters", both

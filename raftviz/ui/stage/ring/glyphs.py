@@ -24,6 +24,7 @@ from raftviz.ui.base.theme.primitives import (
 )
 from raftviz.ui.base.theme.sizes import FLOOR_CORNER_PX
 from raftviz.ui.base.theme.theme import Theme, blend
+from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.ring import symbol_data
 from raftviz.ui.stage.ring.layout_types import SMALLEST_FONT, bar_font, line_height, small_font
 
@@ -168,10 +169,17 @@ def side(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
 def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> Drawing:
     """Write the size of a side, and whether it can commit. With little room, write only the latter."""
     area, box, size, step = sign.area, sign.area.caption, sign.font, line_height(sign.font)
-    sizes = sign.side.size_words, sign.side.short_size_words
+    sizes: tuple[str, ...] = (sign.side.short_size_words,)
+    if all(_fits_in_full(state, place, size, typeface) for state, place in sign.all_captions):
+        sizes = sign.side.size_words, *sizes
     verdict = (sign.side.verdict,) if sign.side.verdict else ()
     lines: list[tuple[str, ...]] = [sizes, verdict]
-    if box.h < 2 * step or not verdict or typeface.width(sizes[1], size, bold=True) > box.w:
+    is_too_wide = typeface.width(sizes[-1], size, bold=True) > box.w
+    if box.h >= 2 * step and is_too_wide and not verdict and area.surrounds(box):
+        parts = sizes[-1].split()
+        middle = (len(parts) + 1) // 2
+        lines = [(" ".join(parts[:middle]),), (" ".join(parts[middle:]),)]
+    elif box.h < 2 * step or not verdict or is_too_wide:
         lines = [(*map(sign.side.with_verdict, sizes), *verdict, *sizes)]
     align = (box.x - area.box.x > size) - (area.box.at(1, 0)[0] - box.x - box.w > size)
     if not area.surrounds(box):
@@ -181,13 +189,22 @@ def side_words(sign: symbol_data.SideSign, theme: Theme, typeface: Typeface) -> 
         yield Figure(rounded(box.grown(2, 1), 0.4 * size), edge, _side_tint(sign, theme))
     ink = theme.accent if sign.is_planned else theme.text
     for at, texts in enumerate(lines):
-        fitting = (text for text in texts if typeface.width(text, size, bold=not at) <= box.w)
+        is_bold = not (at and verdict)
+        fitting = (text for text in texts if typeface.width(text, size, bold=is_bold) <= box.w)
         if text := next(fitting, ""):
             line = Box(box.x, box.y + at * step, box.w, step)
-            words = typeface.in_box(text, line, size, ink, bold=not at, align=align)
+            words = typeface.in_box(text, line, size, ink, bold=is_bold, align=align)
             backing = rounded(line._replace(x=words.x, w=words.width), 0.4 * size)
             yield Figure(backing, fill=_side_tint(sign, theme))
             yield words
+
+
+def _fits_in_full(state: SideState, box: Box, size: float, typeface: Typeface) -> bool:
+    """Return whether a side has room for the long form of its size."""
+    if state.size_words == state.short_size_words:
+        return True
+    first_line = state.words if box.h < 2 * line_height(size) else state.size_words
+    return typeface.width(first_line, size, bold=True) <= box.w
 
 
 def _zigzag(line: LineSegment, size: float) -> Iterator[Point]:

@@ -129,9 +129,10 @@ def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:
     """Return the sides at their places."""
     sides = {side.servers: (side, number) for side, number in ring.sides}
     placed = [(area, *sides[area.servers]) for area in plan.sides]
+    captions = tuple([(side, area.caption) for area, side, _ in placed if area.caption.h])
     return tuple(
         [
-            SideSign(area, side, number, plan.font, ring.has_planned_sides)
+            SideSign(area, side, number, plan.font, ring.has_planned_sides, captions)
             for area, side, number in placed
         ]
     )

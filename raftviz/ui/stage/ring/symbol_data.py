@@ -194,6 +194,8 @@ class SideSign:
     number: int
     font: float
     is_planned: bool = False
+    all_captions: tuple[tuple[SideState, Box], ...] = ()
+    """Each side of the partition with the place of its words, so that all can use the same form."""
 
     @property
     def servers(self) -> tuple[int, ...]:

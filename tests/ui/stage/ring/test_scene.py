@@ -16,16 +16,18 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.server import Leader
-from raftviz.ui.base.theme.geometry import LineSegment, text_width
+from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.motion import MotionClock
+from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.glyphs import side_words
+from raftviz.ui.stage.ring.layout_types import line_height
 from raftviz.ui.stage.ring.link_curves import curve_of, link_of
 from raftviz.ui.stage.ring.message_data import Dots
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
@@ -427,6 +429,29 @@ def test_words_that_reach_across_the_tear_name_their_server() -> None:
     assert not sign.area.surrounds(sign.area.caption)
     (label,) = (it for it in side_words(sign, LIGHT, FixedTypeface()) if isinstance(it, Label))
     assert label.text.startswith("S2")
+
+
+def side_texts(sign) -> list[str]:
+    return [it.text for it in side_words(sign, LIGHT, FixedTypeface()) if isinstance(it, Label)]
+
+
+def test_all_sides_use_the_short_form_if_one_needs_it() -> None:
+    seen = played("cluster 5\ntimeout S1\nrun 200ms\ncrash S2\npartition S4 S5\n").world
+    roomy, other = picture(seen).sides
+    narrow = other.side, other.area.caption._replace(w=other.font)
+    assert "running" in side_texts(roomy)[0]
+    assert " up" in side_texts(attrs.evolve(roomy, all_captions=(narrow,)))[0]
+
+
+def test_a_long_count_of_a_side_takes_two_lines() -> None:
+    sign, _ = picture(played("cluster 5\npartition S4 S5\n").world).sides
+    words = "1 of 3 old and 3 of 5 new"
+    width = 0.7 * FixedTypeface().width(words, sign.font, bold=True)
+    x, y = sign.area.caption.at(0.5, 0.5)
+    box = Box.around(x, y, width / 2, line_height(sign.font))
+    side = SideState(sign.servers, f"{words} voters", None, short_size_words=words)
+    sign = attrs.evolve(sign, side=side, area=attrs.evolve(sign.area, caption=box))
+    assert side_texts(sign) == ["1 of 3 old and", "3 of 5 new"]
 
 
 @pytest.mark.parametrize("size", [SIZE, (580.0, 460.0)])
