@@ -26,6 +26,9 @@ _PRESENTED_COLUMN = 0.325
 _MOST_WIDTH = 0.4
 """With large text, the side column has at most this fraction of the window's width."""
 
+_MOST_GROWTH = 1.6
+"""*Selection* and *History* widen with the text only up to this factor, so that the cards can grow, too."""
+
 _DRAWER, _WHAT_IF, _LOWER_FRAME = 0.33, 0.43, 0.36
 """The heights of the drawer, of *What if?*, and of the column's lower frame, as fractions of the window."""
 
@@ -38,8 +41,11 @@ _LANE, _MOST_LANES = 37, 0.54
 _NOTE_ROWS, _DRAWER_MARGINS = 56, 8
 """The height of the diagram's labels above and below its lanes, and of the margins in the drawer."""
 
-_LOWEST_STAGE = 160
-"""The stage can get this low if that lets all of the diagram's lanes fit."""
+_FOR_LANES = 40
+"""The stage gives up this many pixels if that lets all of the diagram's lanes fit."""
+
+_MOST_CARDS, _FEWEST_LANES = 9, 3
+"""The stage makes room for this many cards, as long as the drawer stays high enough for this many lanes."""
 
 _LOW_HISTORY = 0.26
 """The height of *History* while *Selection* needs more room."""
@@ -61,17 +67,29 @@ class PlaceSizes:
             splitter.dragged.connect(partial(self._store, splitter))
         self._arrangement.room_changed.connect(self.apply)
         window.canvas.planner.toggled.connect(self.apply)
+        self._fitted_servers = 0
+        window.context.controller.state_changed.connect(self._make_room_for_new_servers)
+
+    def _make_room_for_new_servers(self) -> None:
+        """The places only grow, so that they keep still when the user goes back in time."""
+        if self._arrangement.wide and self._server_count > self._fitted_servers:
+            self.apply()
+
+    @property
+    def _server_count(self) -> int:
+        return len(self._window.context.controller.session.moment.servers)
 
     def apply(self) -> None:
         """Set all sizes for the visible panels, and for the present size of the window and the text."""
         window, places, arrangement = self._window, self._places, self._arrangement
+        self._fitted_servers = self._server_count
         is_what_if = arrangement.places.get(arrangement.wide or "") is Place.WHAT_IF
         width, below_stage = self._column_width(), _WHAT_IF if is_what_if else _DRAWER
         below_top, reserved, margin = _LOWER_FRAME, 0.0, GAP
         if arrangement.wide == PanelId.DIAGRAM:
             needed = _DIAGRAM * self.text_scale / window.height()
             below_stage = min(max(_DRAWER, needed), _MOST_DIAGRAM)
-            further = max(0, len(window.context.controller.session.moment.servers) - 5)
+            further = max(0, self._server_count - 5)
             below_stage += further * _LANE * self.text_scale / window.height()
             below_stage = min(below_stage, _MOST_LANES)
         is_usual_column = arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]
@@ -102,18 +120,31 @@ class PlaceSizes:
         places.reserve_below_stage(height + GAP if reserved and is_empty else 0)
 
     def _least_stage_height(self) -> int:
-        """Return the stage's minimum height. The caption and the tabs are measured, because fonts differ in height."""
-        window, places = self._window, self._places
-        if self._arrangement.wide != PanelId.DIAGRAM:
-            return self._usual_least_stage
-        drawer = places.frames[Place.DRAWER]
-        servers = window.context.controller.session.moment.servers
-        lanes = ((len(servers) - 1) * _LANE + _NOTE_ROWS) * self.text_scale
+        """Return the stage's minimum height. The caption and the tabs are measured, because fonts differ in height.
+
+        Above the drawer, the stage keeps the height for all cards, unless the diagram's lanes almost fit.
+        """
+        window, places, wide = self._window, self._places, self._arrangement.wide
+        usual = self._usual_least_stage
+        if self._arrangement.places.get(wide or "") is not Place.DRAWER:
+            return usual
+        drawer, servers = places.frames[Place.DRAWER], self._server_count
         # The tabs of the pages come and go. They're as high as those in the header.
         tabs = drawer.header.sizeHint().height() + drawer.tabs.sizeHint().height() + _DRAWER_MARGINS
         caption = places.stage_frame.minimumSizeHint().height() - window.stage.minimumHeight()
-        left = int(places.beside_column.height() - GAP - caption - tabs - lanes)
-        return left if _LOWEST_STAGE <= left < self._usual_least_stage else self._usual_least_stage
+
+        def height_above(lanes: int) -> int:
+            diagram = ((lanes - 1) * _LANE + _NOTE_ROWS) * self.text_scale
+            return int(places.beside_column.height() - GAP - caption - tabs - diagram)
+
+        cards = (
+            window.stage.logs.least_height(min(servers, _MOST_CARDS))
+            + window.canvas.planner.bar_height
+        )
+        wanted = max(usual, cards)
+        if wide == PanelId.DIAGRAM and height_above(servers) >= wanted - _FOR_LANES:
+            return min(wanted, height_above(servers))
+        return max(usual, min(wanted, height_above(_FEWEST_LANES)))
 
     @property
     def _diagram_replaces_stage(self) -> bool:
@@ -146,7 +177,8 @@ class PlaceSizes:
         places = {self._arrangement.places[panel] for panel in self._arrangement.column}
         is_narrow = places <= {Place.SELECTION, Place.HISTORY, Place.DECIDING_RULE}
         least, share, most = _COLUMN if is_narrow else _WIDE_COLUMN
-        width = min(max(least, share * window.width()), most) * self.text_scale
+        growth = min(self.text_scale, _MOST_GROWTH) if is_narrow else self.text_scale
+        width = min(max(least, share * window.width()), most) * growth
         return min(width, _MOST_WIDTH * window.width())
 
     def _set(self, splitter: Splitter, name: str, default: float) -> int:

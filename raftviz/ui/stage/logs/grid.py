@@ -202,6 +202,8 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
     """If cards show memory and disk: the height of the title row, and the height of the disk."""
     spare: float = 0
     """The height that the cards leave free, half above and half below them."""
+    has_footer: bool = True
+    """Whether the line below the cards has room."""
 
     @property
     def has_low_band(self) -> bool:
@@ -285,7 +287,7 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
         first = line._replace(w=9 * size)
         second = line._replace(x=first.x + first.w, w=13.5 * size)
         fitting = (first,) if line.w < _TWO_LINKS * size else (first, second)
-        return fitting[: self.room.most_links]
+        return fitting[: self.room.most_links] if self.places.has_footer else ()
 
     def index_at(self, x: float) -> int:
         """Return the index of the column at ``x``, or 0 for the names, folds and empty room."""

@@ -6,6 +6,7 @@ from itertools import chain, product
 from msgspec.structs import replace
 
 from raftviz.core.sim.units import NEVER
+from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.bug_badge import rules_mark
@@ -20,7 +21,7 @@ from raftviz.ui.stage.logs.pieces import (
     TextLook,
     TimerLook,
 )
-from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS
+from raftviz.ui.stage.logs.row_pieces import POINTER_WORDS, fitting
 from raftviz.ui.stage.model.cards.heads import HIDDEN, HIDDEN_COMMITS
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.model.detail_words import MACHINE_TITLES
@@ -122,7 +123,9 @@ def bug_badge(table: LogsTable, grid: LogGrid) -> Piece | None:
 def key_line(
     grid: LogGrid, groups: _KeyGroups, faults: str, badge: Piece | None
 ) -> Iterator[Piece]:
-    """Yield the line below the cards. It explains as many groups of symbols as fit."""
+    """Yield the line below the cards. It counts hidden cards, or else explains as many symbols as fit."""
+    if not grid.places.has_footer:
+        return
     size, line = grid.shape.small, grid.footer
     if grid.room.needs:  # The key of a slide is smaller than its cards, so that it is complete.
         shortest = sum(text_width(texts[-1], size) / size + 2 for _, texts in chain(*groups))
@@ -147,6 +150,9 @@ def key_line(
     can_grow = grid.room.needs and grid.room.has_key_of_cards
     largest = min(grid.shape.small, grid.room.size) if can_grow else 0
     room = line._replace(x=left, w=line.x + line.w - left)
+    if wordings := _scroll_wordings(grid):
+        yield Piece(TextLook(fitting(wordings, size, room.w), size, "text", 1, bold=True), room)
+        return
     below = grid.footer.moved(0, line.h)
     if not grid.room.needs and below.y + below.h <= grid.room.height:
         # A key that has no room beside the links takes the free line below them, as far as it fits there.
@@ -162,6 +168,23 @@ def key_line(
     for at, key in enumerate(lines):
         high = room.h / len(lines)
         yield from _key_pieces(key, room._replace(y=room.y + at * high, h=high), size)
+
+
+def _scroll_wordings(grid: LogGrid) -> tuple[str, ...]:
+    """Return the wordings that count the cards which are scrolled out of view, the longest first."""
+    places = grid.places
+    above, below = places.visible.start, len(places.tops) - places.visible.stop
+    if grid.room.needs or not (
+        above or below
+    ):  # A slide also has rows for servers that join later.
+        return ()
+    arrows = "↑↓" if above and below else "↑" if above else "↓"
+    servers = counted(above + below, "more server")
+    return (
+        f"Scroll to see {servers} {arrows}",
+        f"{servers} {arrows}",
+        f"{above + below} more {arrows}",
+    )
 
 
 def _key_lines(

@@ -71,6 +71,12 @@ _CARD, _SHORT_CARD = 69, 47
 _LEAST_CARD = 32
 """The text shrinks to keep a card this wide. A narrower card has no row of buttons."""
 
+_ZOOMED, _ZOOMED_CARD = 0.8, 26
+"""In free play, enlarged text keeps this part of the wanted size, as long as a card stays this wide.
+
+The cards give up columns, their buttons and their second line for it.
+"""
+
 _PADDING, _BUTTON_ROW = 0.55, 1.9
 """The largest distance between two cards, and the height that buttons need below the tiles."""
 
@@ -403,6 +409,8 @@ def _text_size(table: LogsTable, room: LogsRoom, lines: int, log_width: float) -
         below = room.height / ((ONE_LINE_BELOW + 0.1) * rows + 7)
         beside = _PLAIN_HEAD + log_width + _NOTE if room.fits_contents else _SHORT_CARD
         wanted = min(wanted, max(room.width / min(beside, _SHORT_CARD), below))
+    if room.is_open_ended:
+        wanted = max(wanted, min(round(_ZOOMED * room.size), room.width / _ZOOMED_CARD))
     return max(room.least, floor(min(wanted, room.height / (1.9 * rows + 7))))
 
 
@@ -423,6 +431,12 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     return round(min((wide + 0.7 * max(0, longest - 5)) * size, max(wide * size, room.width / 3)))
 
 
+def least_height(rows: int, size: int) -> int:
+    """Return the height in which free play shows this number of cards without scrolling."""
+    above = round(HEADING_LINE * size) + round(_LOW_BAND * size) + 4
+    return above + rows * floor(_LOWEST * size) + 3
+
+
 @lru_cache(maxsize=16)
 def _places(
     room: LogsRoom, size: int, rows: int, scrolled: int, lines: int, shelves: tuple[int, int]
@@ -431,11 +445,18 @@ def _places(
     line, needs = round(HEADING_LINE * size), room.needs
     above = (needs.headings if needs else 3) * line + 4
     free = room.height - above - line * (not needs or needs.has_key) - 3
-    free -= (line + size // 2) * room.has_second_key_line
     title, shelf = shelves
     free -= rows * (title + shelf)
-    band, growth = _band_height(room, size, rows, free)
+    second_key_line = line + size // 2 if room.has_second_key_line else 0
+    band, growth = _band_height(room, size, rows, free - second_key_line)
     above, free = above + growth, free - growth
+    # The lines below the cards give way before a card does. If cards scroll anyway, one line says so.
+    spare_height = free - rows * floor(_LOWEST * size)
+    has_footer = not (room.is_open_ended and room.has_ring and -line <= spare_height < 0)
+    if not has_footer:
+        free += line
+    elif spare_height >= second_key_line:
+        free -= second_key_line
     highest = _HIGHEST if rows >= FEW_SERVERS else _ROOMY + 1
     if not (lines and room.has_notes):
         highest = TWO_LINES_BELOW if lines or needs else ONE_LINE_BELOW
@@ -483,6 +504,7 @@ def _places(
         title,
         shelf,
         spare=unused,
+        has_footer=has_footer,
     )
 
 

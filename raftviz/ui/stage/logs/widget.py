@@ -340,10 +340,8 @@ class LogsView(PaintedArea):
     def _room(self, table: LogsTable) -> LogsRoom:
         state = self._frame.state if self._frame and self.offers_moves else None
         has_buttons = bool(state and not state.moment.history.is_recording and not table.you)
-        # The scroll bar always has its room, so that no card moves when the first entry is folded.
-        across, size = self.horizontalScrollBar(), self.viewport().size()
-        bar = min(across.sizeHint().height(), across.maximumHeight())
-        room = logs_room(size.width(), self.contentsRect().height() - bar, self._style)
+        height = self.contentsRect().height() - self._bar_height
+        room = logs_room(self.viewport().width(), height, self._style)
         room = room._replace(has_buttons=has_buttons, explains_timer=self._explains_timer)
         if not self.reserved:  # A reserved room already has the lines of all stops.
             room = room._replace(used_lines=self.reserve.lines)
@@ -358,6 +356,17 @@ class LogsView(PaintedArea):
         if self._step_needs_mishaps and MISHAP not in state.moment.permissions.forbidden:
             return room._replace(has_mishaps=True, most_links=0)
         return room
+
+    def least_height(self, servers: int) -> int:
+        """Return the height in which the cards of this many servers need no scrolling."""
+        size = logs_room(0, 0, self._style).least
+        return layout.least_height(servers, size) + self._bar_height
+
+    @property
+    def _bar_height(self) -> int:
+        """The scroll bar always has its room, so that no card moves when the first entry is folded."""
+        across = self.horizontalScrollBar()
+        return min(across.sizeHint().height(), across.maximumHeight())
 
     def _fit(self) -> None:
         """Calculate the grid and the ranges of the scroll bars, which count columns and rows.
