@@ -21,7 +21,6 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.base.session.question_source import question_source
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.qapplication import application
@@ -124,7 +123,8 @@ def _measure_why(events: int) -> Figures:
         for number in range(session.count)[-_SEARCHED_EVENTS:]
         if any(change.kind in _ASKED for change in changes_of(session.branch[number]))
     ]
-    openings += (opening(it.subject) for it in question_source(context).listed(None))
+    listed = context.panels[PanelId.WHY].view.list.questions
+    openings += (opening(question.subject) for question in listed)
     window.close()
     window.deleteLater()
     root_age, old_root_ms = max(openings)

@@ -59,6 +59,11 @@ class RunPast:
         """Return the host of a server at the moment."""
         return self.moment.history.host_at(self.moment.branch, server, self.moment.count)
 
+    @property
+    def highest_term(self) -> int:
+        """The highest term of any server at the moment."""
+        return max(self.host(server).server.current_term for server in self.moment.servers)
+
     def network_after(self, event: int) -> Network:
         """Return the network directly after an event."""
         return self.moment.history.network_at(self.moment.branch, event + 1)

@@ -6,7 +6,7 @@ import attrs
 
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.selection import Subject
+from raftviz.core.session.selection import PickedQuestion, Subject
 from raftviz.core.sim.quorum_counts import QuorumCount
 from raftviz.raft.addresses import Address
 from raftviz.raft.sentences import NOTHING_SAID, Phrase
@@ -36,6 +36,11 @@ class WhyQuestion:
     """Selecting one of these servers or clients lists the question. A selected entry is matched with ``subject``."""
     is_urgent: bool = False
     """Whether the question is preferred if the list has no room for all questions."""
+
+    @property
+    def kind(self) -> object:
+        """What similar questions share: their ``QuestionKind``, or else the type of their subject."""
+        return self.subject.kind if isinstance(self.subject, PickedQuestion) else type(self.subject)
 
 
 @attrs.frozen

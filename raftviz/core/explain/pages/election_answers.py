@@ -185,7 +185,8 @@ def _of_follower(past: RunPast, me: int) -> Iterator[_Offer]:
         PickedQuestion(Kind.NO_TIMEOUT, me),
         partial(timeout_answers.no_timeout, past, me),
     )
-    yield _Offer(subject, "Why doesn't {me} start an <election>?", answer, group)
+    article = "another" if timeout_answers.attempts(past, me) else "an"
+    yield _Offer(subject, f"Why doesn't {{me}} start {article} <election>?", answer, group)
     since = max(past.last_change(fact, me) for fact in ("role", "status", "follows"))
     if (loss := _last_cut(past, leader, me, since)) >= 0:
         heard = timeout_answers.end_of_gap(past, leader, me, loss)

@@ -27,7 +27,7 @@ def candidates_of(past: RunPast, term: int) -> dict[int, int]:
 
 def refused_elections(past: RunPast) -> Iterator[tuple[int, int]]:
     """Yield the candidate and the term of each recent election that failed because voters refused, the latest first."""
-    highest = max(past.host(server).server.current_term for server in past.moment.servers)
+    highest = past.highest_term
     for term in range(highest, max(highest - _MOST_TERMS, 0), -1):
         winners = {
             who for _, who in past.index.facts.backwards(("Leader", term), past.moment.count)

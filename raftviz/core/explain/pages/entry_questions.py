@@ -20,6 +20,8 @@ from raftviz.raft.sentences import Phrase, say
 _LISTED_ENTRIES = 8
 """Questions are offered for this many entries at the end of each log."""
 
+_LISTED_DELETIONS = 2
+
 
 def questions(past: RunPast) -> Iterator[WhyQuestion]:
     """Yield the questions about the latest entries of all logs, and about the latest deletions."""
@@ -69,7 +71,7 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
 def _about_log(past: RunPast, host: Host, hosts: list[Host]) -> Iterator[WhyQuestion]:
     """Yield the questions why a server has deleted entries, and why it lacks an entry."""
     log, me = shown_log(host), host.id
-    for event, entries in islice(facts.deletions(past, me), 2):
+    for event, entries in islice(facts.deletions(past, me), _LISTED_DELETIONS):
         entry = _main_entry(entries)
         group = QuestionGroup.BOOKING if entry.content else QuestionGroup.ON_REQUEST
         client = entry.command and past.moment.state.clients.get(entry.command.client)
@@ -109,11 +111,13 @@ def _question(
 
 
 def entry_name(past: RunPast, entry: Entry) -> Phrase:
-    """Return the words for an entry, with its index if a log has another entry with the same words."""
+    """Return the words for an entry, with its index if a log has or recently had another with the same words."""
     first, last = entry.index - _LISTED_ENTRIES, entry.index + _LISTED_ENTRIES
-    near = (
-        it for host in facts.known_hosts(past.moment) for it in shown_log(host).slice(first, last)
-    )
+    near: list[Entry] = []
+    for host in facts.known_hosts(past.moment):
+        near += shown_log(host).slice(first, last)
+        for _, deleted in islice(facts.deletions(past, host.id), _LISTED_DELETIONS):
+            near += (it for it in deleted if it.command and it.command == entry.command)
     return entries_words([entry], [it for it in near if it.text == entry.text and it != entry])
 
 

@@ -212,7 +212,7 @@ def _next_win(fault: PastFault, silence: _Silence) -> int:
     limit = min(
         (at for at in actions if past.record(at).part >= 0 and at != fault.end), default=NEVER
     )
-    highest = max(past.host(server).server.current_term for server in past.moment.servers)
+    highest = past.highest_term
     for later in range(term, min(highest + 1, term + _MOST_READ)):
         won = past.first_after(("Leader", later), silence.end)
         me = past.record(won).part if won >= 0 else 0

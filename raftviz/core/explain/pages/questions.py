@@ -1,7 +1,7 @@
 """List the questions that *Why?* can answer at a moment."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import attrs
 
@@ -19,6 +19,7 @@ from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind
 from raftviz.core.sim.history import Moment
 
 MOST_QUESTIONS = 6
+MOST_IN_SIDEBAR = 3
 
 _MOST_ALIKE = 2
 """The list has at most this number of questions of one kind."""
@@ -27,6 +28,18 @@ _URGENT = (
     selection.PickedViolation, QuestionKind.NO_LEADER, QuestionKind.TWO_LEADERS, QuestionKind.WAITS,
 )  # fmt: skip
 """The first question of each of these kinds is preferred when the list has no room for all questions."""
+
+_ABOUT_THE_PAST = (
+    QuestionKind.TIMED_OUT, QuestionKind.NOT_WON, QuestionKind.STEPPED_DOWN, QuestionKind.RETURNED,
+)  # fmt: skip
+"""Questions of these kinds become stale as the terms pass."""
+
+_OVERRULED_BY: dict[object, QuestionKind] = {
+    QuestionKind.TIMED_OUT: QuestionKind.NO_TIMEOUT,
+    QuestionKind.NOT_WON: QuestionKind.LEADS,
+    QuestionKind.RETURNED: QuestionKind.LEADS,
+}
+"""Pairs that seem to contradict each other if they are about one server. A list has only the later, second one."""
 
 _MOST_VIOLATIONS = 50
 """Questions are offered only for this many of the latest violations."""
@@ -54,15 +67,69 @@ def questions_at(
     checker: Checker | None = None,
 ) -> list[WhyQuestion]:
     """Return the few questions that the list shows about the cluster, or about a selected thing."""
-    questions = all_questions(causality, moment, checker)
+    if questions := _current_questions(RunPast(causality, moment), selected, checker):
+        return _chosen(questions)
     if selected is None or selection.is_unsent(selected, moment):
-        return _chosen([it for it in questions if it.group is not QuestionGroup.ON_REQUEST])
-    past = RunPast(causality, moment)
-    if own := [question for question in questions if is_about(question, selected, past)]:
-        return _chosen(own)
+        return []
     if answer := answer_for(causality, moment, selected, checker):
         return [WhyQuestion(selected, answer.question, QuestionGroup.ON_REQUEST, answer.event)]
     return []
+
+
+def odd_questions(
+    causality: CausalityIndex, moment: Moment, selected: Picked | None, checker: Checker | None
+) -> list[WhyQuestion]:
+    """Return the questions about what is odd now. A request that has its result is over."""
+    questions = _current_questions(RunPast(causality, moment), selected, checker)
+    odd = (question for question in questions if question.group is QuestionGroup.ODD)
+    return [question for question in odd if question.kind is not QuestionKind.RESULT]
+
+
+def sidebar_rows(
+    questions: Sequence[WhyQuestion], before: Sequence[WhyQuestion | None]
+) -> list[WhyQuestion | None]:
+    """Choose the sidebar's questions, at most one of each kind. None stands for an empty row.
+
+    A question from the rows ``before`` keeps its row, and only an urgent one can push it out.
+    """
+    old_rows = {question.subject: row for row, question in enumerate(before) if question}
+    by_kind: dict[object, WhyQuestion] = {}
+    for question in sorted(questions, key=lambda it: it.subject not in old_rows):
+        by_kind.setdefault(question.kind, question)
+    chosen = sorted(by_kind.values(), key=lambda it: it.kind not in _URGENT)[:MOST_IN_SIDEBAR]
+    kept = {old_rows[it.subject]: it for it in chosen if it.subject in old_rows}
+    new = (question for question in chosen if question.subject not in old_rows)
+    rows = [kept.get(row) or next(new, None) for row in range(MOST_IN_SIDEBAR)]
+    while rows and rows[-1] is None:
+        rows.pop()
+    return rows
+
+
+def _current_questions(
+    past: RunPast, selected: Picked | None, checker: Checker | None
+) -> list[WhyQuestion]:
+    """Return the questions about the cluster or a selected thing that are neither stale nor overruled."""
+    questions = all_questions(past.index, past.moment, checker)
+    if selected is None or selection.is_unsent(selected, past.moment):
+        questions = [it for it in questions if it.group is not QuestionGroup.ON_REQUEST]
+    else:
+        questions = [it for it in questions if is_about(it, selected, past)]
+    asked = {(question.kind, question.about) for question in questions}
+    return [
+        question
+        for question in questions
+        if (_OVERRULED_BY.get(question.kind), question.about) not in asked
+        and not _is_stale(question, past)
+    ]
+
+
+def _is_stale(question: WhyQuestion, past: RunPast) -> bool:
+    """Return whether a question is about something that was over before the previous term began."""
+    subject = question.subject
+    if not isinstance(subject, PickedQuestion) or subject.kind not in _ABOUT_THE_PAST:
+        return False
+    term = past.as_of(question.event).highest_term if subject.event >= 0 else subject.term
+    return 0 < term < past.highest_term - 1
 
 
 def _about_violations(moment: Moment, checker: Checker | None) -> Iterator[WhyQuestion]:
@@ -90,8 +157,7 @@ def _chosen(questions: list[WhyQuestion]) -> list[WhyQuestion]:
     kinds, sorts = Counter[object](), Counter[object]()
     ranks = {}
     for place, question in enumerate(questions):
-        subject, group = question.subject, question.group
-        kind = subject.kind if isinstance(subject, PickedQuestion) else type(subject)
+        kind, group = question.kind, question.group
         sort = (group, kind) if group in (QuestionGroup.ODD, QuestionGroup.ON_REQUEST) else group
         if (group, kind) == (QuestionGroup.BOOKING, QuestionKind.COMMIT):
             ranks[place] = len(questions)

@@ -4,6 +4,7 @@ The panel *Selection*, the search and the page *Why?* share one index, so the ev
 read only once.
 """
 
+from collections.abc import Sequence
 from contextlib import suppress
 
 from PySide6.QtCore import QObject, QTimer, Signal
@@ -52,18 +53,20 @@ class QuestionSource(QObject):
             self._next_slice.start(0)
         return index
 
-    def listed(self, picked: Picked | None) -> list[WhyQuestion]:
-        """Return the questions about the selected object, or about the cluster if it is None."""
+    def for_sidebar(
+        self, picked: Picked | None, shown: Sequence[WhyQuestion | None]
+    ) -> list[WhyQuestion | None]:
+        """Return the rows that follow those ``shown``: about the selected object, or the cluster if it is None."""
         session = self._controller.session
         moment = session.moment
-        if (moment, picked) != self._listed_for:
-            if not moment.count or (index := self.read_on()) is None:
-                return []
-            from raftviz.core.explain.pages.questions import questions_at
+        if not moment.count or (index := self.read_on()) is None:
+            return []
+        from raftviz.core.explain.pages.questions import odd_questions, sidebar_rows
 
-            self._listed = questions_at(index, moment, picked, session.checker)
+        if (moment, picked) != self._listed_for:
+            self._listed = odd_questions(index, moment, picked, session.checker)
             self._listed_for = moment, picked
-        return self._listed
+        return sidebar_rows(self._listed, shown)
 
     def searchable(self) -> list[WhyQuestion]:
         """Return all questions of the displayed time."""

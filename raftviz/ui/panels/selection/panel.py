@@ -61,7 +61,7 @@ class SelectionView(View):
         self._is_seen = False
         self._questions = question_source(context)
         self._questions.slice_due.connect(self._refresh)
-        self._controller.selection_changed.connect(self._refresh)
+        self._controller.selection_changed.connect(self._show_new_selection)
         self._controller.playback_changed.connect(self._refresh)
 
     def ask(self) -> "Answers":
@@ -85,6 +85,10 @@ class SelectionView(View):
             self.answers.changed.connect(self._refresh)
             self.page.add_answers(self.answers)
         return self.answers
+
+    def _show_new_selection(self) -> None:
+        self.page.show_questions([])  # The new questions begin in the first row.
+        self._refresh()
 
     def _refresh(self) -> None:
         if self._is_seen:
@@ -114,10 +118,8 @@ class SelectionView(View):
             self.page.read_methods.show_selected()
             # While the run plays, the links would change under the pointer.
             is_still = self._is_seen and not session.playback.playing
-            questions = self._questions.listed(picked) if is_still else []
-            self.page.show_questions(questions)
-            # The many fields of a server can push its questions out of sight.
-            self.page.why.setVisible(not questions or isinstance(picked, PickedServer))
+            rows = self.page.questions.questions
+            self.page.show_questions(self._questions.for_sidebar(picked, rows) if is_still else [])
             self.page.show_inspection(inspection, moment, has_position=has_position)
 
     def show_seen(self, *, seen: bool) -> None:
@@ -154,7 +156,8 @@ class SelectionPage(WholeLinesArea):
         self.why = link_button("Why?", why.trigger, tip=why.toolTip())
         self.why.setProperty("accent", "true")
         self.why.setObjectName("why-selected")
-        self.questions = QuestionList(context.actions["copy-for-tutor"])
+        # With rows of one height, a question doesn't move when the one above it changes.
+        self.questions = QuestionList(least_lines=2)
         self.questions.asked.connect(self.field_asked)
         self.questions.hide()
         self.values, self.followers, self.other_values = ValueTable(), FollowerTable(), ValueTable()
@@ -199,7 +202,7 @@ class SelectionPage(WholeLinesArea):
         """Put the answers about the logs below the questions."""
         self._answers.addWidget(answers)
 
-    def show_questions(self, questions: list[WhyQuestion]) -> None:
+    def show_questions(self, questions: list[WhyQuestion | None]) -> None:
         """Show the questions about the object."""
         if questions != [*self.questions.questions]:
             self.questions.show_questions(questions)

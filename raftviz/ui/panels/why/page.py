@@ -35,7 +35,7 @@ from raftviz.ui.base.widgets.indexed_panel import IndexedView
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.base.widgets.question_list import QuestionList
+from raftviz.ui.base.widgets.question_list import QuestionLink, QuestionList
 from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST, RuleLabel, rule_html, rule_link
 from raftviz.ui.panels.why.sentence_row import SentenceRow
 from raftviz.ui.panels.why.subjects import caption_subject, first_subject
@@ -109,12 +109,18 @@ class WhyPage(IndexedView[CausalityIndex]):
         self.rule.setProperty("tone", "muted")
 
     def _create_list(self) -> None:
-        self.list = QuestionList(self._context.actions["copy-for-tutor"])
+        self.list = QuestionList()
         self.list.asked.connect(self._choose)
+        tutor = self._context.actions["copy-for-tutor"]
+        self.tutor_link = QuestionLink("Another question? Copy this run for a tutor")
+        self.tutor_link.clicked.connect(tutor.trigger)
+        tutor.enabledChanged.connect(self.tutor_link.setVisible)
         self._side = QWidget()
         heading = text_label(self.list.accessibleName(), tone="muted", bold=True)
         heading.setIndent(6)
-        column_layout(self._side, heading, self.list, None, margins=(0, 6, 0, 0), spacing=6)
+        links = column_layout(None, self.list, self.tutor_link, margins=0, spacing=0)
+        column_layout(self._side, heading, links, None, margins=(0, 6, 0, 0), spacing=6)
+        self.tutor_link.setVisible(tutor.isEnabled())
         self.more = small_button("questions", "Questions…", self._open_menu, heading.text())
 
     def _lay_out(self) -> None:
@@ -152,7 +158,7 @@ class WhyPage(IndexedView[CausalityIndex]):
     def _open_menu(self) -> None:
         menu = QMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        for link in (*self.list.links, self.list.tutor_link):
+        for link in (*self.list.links, self.tutor_link):
             if link.isHidden():
                 continue
             entry = menu.addAction(literal(link.text()), link.click)

@@ -5,10 +5,18 @@ import pytest
 
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages import entry_questions
-from raftviz.core.explain.pages.answer import QuestionGroup
-from raftviz.core.explain.pages.questions import MOST_QUESTIONS, all_questions, questions_at
+from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
+from raftviz.core.explain.pages.questions import (
+    MOST_QUESTIONS,
+    all_questions,
+    odd_questions,
+    questions_at,
+    sidebar_rows,
+)
 from raftviz.core.session import selection
+from raftviz.core.session.selection import QuestionKind as Kind
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
+from raftviz.raft.sentences import NOTHING_SAID
 from tests.core.explain.pages.faulty_runs import AskedRun, faulty_run
 
 
@@ -107,3 +115,89 @@ def test_a_question_of_another_kind_does_not_get_the_title_of_a_deletion(trouble
     picked = selection.PickedQuestion(selection.QuestionKind.LEADS, 0, entry.index, entry.term)
     with pytest.raises(ValueError, match="has no title"):
         entry_questions.title(past, picked, entry)
+
+
+def kinds_about(server, questions):
+    return {question.kind for question in questions if question.about == {server}}
+
+
+class TestStaleQuestions:
+    @pytest.fixture
+    def in_term_3(self):
+        return AskedRun().play(
+            "timeout S1", "timeout S2", 100, "timeout S3", 100, "timeout S4", 100
+        )
+
+    @pytest.mark.parametrize(
+        "selected", [None, selection.PickedServer(1), selection.PickedServer(2)]
+    )
+    def test_an_election_of_term_1_is_not_listed_in_term_3(self, in_term_3, selected):
+        elections = [
+            it for it in listed(in_term_3, selected) if it.kind in (Kind.TIMED_OUT, Kind.NOT_WON)
+        ]
+        assert 1 not in [question.subject.term for question in elections]
+
+    def test_the_search_still_finds_it(self, in_term_3):
+        questions = all_questions(in_term_3.causality, in_term_3.at())
+        assert 1 in [it.subject.term for it in questions if it.kind is Kind.TIMED_OUT]
+
+    def test_the_restart_of_a_server_with_an_old_term_is_not_stale(self):
+        asked = AskedRun().play("timeout S1", 100, "crash S5", "timeout S2", 100, "timeout S3", 100)
+        assert Kind.RETURNED in kinds_about(5, listed(asked.play("restart S5")))
+
+
+class TestContradictions:
+    def test_a_former_candidate_is_asked_only_why_it_does_not_start_another_election(self):
+        asked = AskedRun().play("timeout S1", 100, "timeout S2", 100)
+        titles = {it.kind: str(it.title) for it in listed(asked, selection.PickedServer(1))}
+        assert Kind.TIMED_OUT not in titles
+        assert "another" in titles[Kind.NO_TIMEOUT]
+
+    def test_a_leader_is_not_asked_why_it_came_back_as_a_follower(self):
+        asked = AskedRun().play("crash S1", "restart S1", "timeout S1", 100)
+        kinds = kinds_about(1, listed(asked, selection.PickedServer(1)))
+        assert kinds & {Kind.LEADS, Kind.RETURNED} == {Kind.LEADS}
+
+    def test_a_leader_is_not_asked_why_it_did_not_win(self):
+        asked = AskedRun(3).play("timeout S1", "timeout S2", "timeout S3", 60, "timeout S3", 60)
+        kinds = kinds_about(3, listed(asked, selection.PickedServer(3)))
+        assert kinds & {Kind.LEADS, Kind.NOT_WON} == {Kind.LEADS}
+
+    def test_a_committed_booking_is_told_from_its_deleted_copy(self):
+        asked = AskedRun().play("timeout S1", 100, "partition S1", 'request "book Ann" to S1', 1500)
+        questions = listed(asked.play("heal", 300), selection.PickedClient(-1))
+        commit, deletion = (
+            next(it for it in questions if it.kind is kind) for kind in (Kind.COMMIT, Kind.DELETION)
+        )
+        assert all(f"#{it.subject.index}" in str(it.title) for it in (commit, deletion))
+
+
+def odd(kind, who=0):
+    return WhyQuestion(selection.PickedQuestion(kind, who), NOTHING_SAID, QuestionGroup.ODD, 0)
+
+
+class TestSidebar:
+    FULL = (odd(Kind.NOT_WON, 1), odd(Kind.COMMIT), odd(Kind.LACKS_ENTRY, 2))
+
+    def test_it_has_only_what_is_odd(self, troubled):
+        questions = odd_questions(troubled.causality, troubled.at(), None, troubled.checker)
+        assert {question.group for question in questions} == {QuestionGroup.ODD}
+
+    def test_a_question_stays_in_its_row_when_those_above_it_go(self):
+        assert sidebar_rows(self.FULL[2:], self.FULL) == [None, None, self.FULL[2]]
+
+    def test_a_new_question_takes_the_first_free_row(self):
+        first, _, third = self.FULL
+        new = odd(Kind.DELETION)
+        assert sidebar_rows([new, third, first], self.FULL) == [first, new, third]
+
+    def test_a_new_question_waits_for_a_free_row(self):
+        assert sidebar_rows([odd(Kind.DELETION), *self.FULL], self.FULL) == [*self.FULL]
+
+    def test_an_urgent_question_replaces_one_and_moves_none(self):
+        urgent = odd(Kind.NO_LEADER)
+        assert sidebar_rows([urgent, *self.FULL], self.FULL) == [*self.FULL[:2], urgent]
+
+    def test_of_similar_questions_only_the_shown_one_stays(self):
+        shown = self.FULL[0]
+        assert sidebar_rows([odd(Kind.NOT_WON, 2), shown], [shown]) == [shown]

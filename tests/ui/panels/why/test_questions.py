@@ -2,6 +2,7 @@
 
 from functools import partial
 
+import attrs
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -18,8 +19,10 @@ from raftviz.core.session.selection import (
     PickedServer,
     QuestionKind,
 )
+from raftviz.raft.sentences import as_phrase
 from raftviz.ui.base.qt.svg_file import painted_text
-from raftviz.ui.base.session.question_source import QuestionSource, question_source
+from raftviz.ui.base.session.question_source import QuestionSource
+from raftviz.ui.base.widgets.question_list import QuestionLink
 from raftviz.ui.panels.why import page as page_module
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.teaching.share import saving
@@ -142,8 +145,8 @@ class TestBeforeTheSelectedMessageIsSent:
         assert isinstance(controller.selected, PickedMessage)
         return person
 
-    def test_selection_lists_the_questions_about_the_cluster(self, person):
-        assert QuestionKind.LEADS in kinds(person.inspector.questions)
+    def test_the_page_lists_the_questions_about_the_cluster(self, page):
+        assert QuestionKind.LEADS in kinds(page.list)
 
     def test_the_key_explains_the_past(self, person, page):
         assert page.answer.event < person.window.controller.session.count
@@ -161,14 +164,47 @@ class TestSelection:
         link.click()
         assert why_page(person).title.words == link.text()
 
-    def test_the_questions_of_a_passenger_replace_the_link(self, person):
+    def test_a_passenger_has_only_her_own_questions(self, person):
         person.window.controller.select(PickedClient(-1))
         assert kinds(person.inspector.questions) == [QuestionKind.WAITS]
-        assert not person.inspector.why.isVisible()
+
+    def test_it_has_three_questions_and_no_link_for_a_tutor(self, shared_window):
+        person = shared_window.open(played(REPLACED + "\nrequest x=1 to S1 wait\nrun 900ms"))
+        assert sum(link.isVisible() for link in person.inspector.findChildren(QuestionLink)) == 3
+
+    def test_the_link_to_the_page_stays_beside_the_questions(self, person):
+        assert shown_links(person.inspector.questions)
+        assert person.inspector.why.isVisible()
+
+    def test_a_calm_cluster_has_only_the_link_to_the_page(self, shared_window):
+        person = shared_window.open(played(ELECTED))
+        assert not shown_links(person.inspector.questions)
+        person.inspector.why.click()
+        assert QuestionKind.LEADS in kinds(why_page(person).list)
+
+    def test_a_question_keeps_its_place_while_the_user_steps(self, shared_window):
+        person = shared_window.open(played(REPLACED + "\nheal\nrequest x=1 to S1\nrun 100ms"))
+        controller, questions, before = person.window.controller, person.inspector.questions, {}
+        controller.home()
+        kept = 0
+        for _ in range(25):
+            controller.step_whole()
+            rows = {it.subject: row for row, it in enumerate(questions.questions) if it}
+            assert all(rows[it] == before[it] for it in rows.keys() & before.keys())
+            kept += sum(row > 0 and it in before for it, row in rows.items())
+            before = rows
+        assert kept
+
+    def test_an_empty_row_is_as_high_as_a_short_question(self, person):
+        questions = person.inspector.questions
+        short = attrs.evolve(questions.questions[0], title=as_phrase("Why?"))
+        person.inspector.show_questions([None, short])
+        empty, filled = questions.links[:2]
+        assert (empty.sizeHint().height(), empty.isEnabled()) == (filled.sizeHint().height(), False)
 
     def test_playing_computes_no_list(self, person, monkeypatch):
         inspector, computed = person.inspector, []
-        monkeypatch.setattr(questions_module, "questions_at", lambda *_: computed.append(1) or [])
+        monkeypatch.setattr(questions_module, "odd_questions", lambda *_: computed.append(1) or [])
         count = person.session.count
         person.press("Space")
         person.wait(5.0, frames=50)
@@ -222,10 +258,10 @@ def test_the_work_for_the_list_and_its_pages_does_not_grow_with_the_run(shared_w
         )
         person = shared_window.open(played(script))
         context, moment = person.window.context, person.session.moment
-        causality_indexes(moment.history).of(moment.branch)
+        causality = causality_indexes(moment.history).of(moment.branch)
 
         def open_all():
-            for question in question_source(context).listed(None):
+            for question in questions_module.questions_at(causality, moment):
                 context.show_in_panel(PanelId.WHY, question.subject)
                 assert why_page(person).diagram.sheet
 
@@ -236,18 +272,18 @@ def test_the_work_for_the_list_and_its_pages_does_not_grow_with_the_run(shared_w
 
 class TestTutor:
     def test_the_last_link_copies_the_run(self, person, page):
-        assert not page.list.tutor_link.isHidden()
-        page.list.tutor_link.click()
+        assert not page.tutor_link.isHidden()
+        page.tutor_link.click()
         assert QApplication.clipboard().text() == tutor_text(person.session) != ""
 
     def test_the_menu_of_a_narrow_page_ends_with_the_link(self, page):
         page.more.click()
         menu = page.findChildren(QMenu)[-1]
         menu.close()
-        assert menu.actions()[-1].text() == page.list.tutor_link.text()
+        assert menu.actions()[-1].text() == page.tutor_link.text()
 
     def test_a_hidden_bug_removes_the_link_and_disables_the_command(self, person, page):
         person.session.history.is_bug_hunt = True
         person.window.context.update_actions()
-        assert page.list.tutor_link.isHidden()
+        assert page.tutor_link.isHidden()
         assert not person.window.context.actions["copy-for-tutor"].isEnabled()
