@@ -33,13 +33,14 @@ from raftviz.core.sim.actions.action import (
 )
 from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.actions.targets import KIND_WORDS
-from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, Wake
+from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, SetOption, Wake
 from raftviz.core.sim.decisions.decision import BY_INDEX, DECISIONS, DELETE, NO_ENTRY
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import (
     CLOCK_SPEEDS,
     LONGEST_SETTING_US,
     SHORTEST_TIMER_US,
+    option_title,
     speed_words,
 )
 from raftviz.core.sim.units import duration_text, ms_words, span_words
@@ -582,4 +583,6 @@ def act_phrase(act: Action, naming: Naming, **said: str) -> str:
         words[part.names[0]] = f" {text}" if text and part.is_optional else text
     if isinstance(act, Wake) and act.only_waits:
         return f"have {words['client']} wait without retrying"
+    if isinstance(act, SetOption) and isinstance(act.value, bool):
+        return f"turn {option_title(act.name)} {'on' if act.value else 'off'}{words['server']}"
     return act.phrase.format(**words) or " ".join((act.word, *words.values()))

@@ -100,11 +100,16 @@ _WORDINGS = {
 _OPTION_TITLES = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
 
 
+def option_title(option: str) -> str:
+    """Return what sentences call an option, such as “PreVote”."""
+    return _OPTION_TITLES.get(option, option.replace("_", " "))
+
+
 def setting_words(setting: str, new: Any) -> str:
     """Return a setting or an option with its value, such as “disk 500 ms” or “no PreVote”."""
     if wording := _WORDINGS.get(setting):
         return f"{wording.title} {wording.words(new)}"
-    title = _OPTION_TITLES.get(setting, setting.replace("_", " "))
+    title = option_title(setting)
     if new is True:
         return title
     return f"{title} {new}" if new else f"no {title}"

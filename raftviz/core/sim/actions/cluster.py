@@ -174,7 +174,7 @@ class SetOption(Action):
     server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "option"
-    phrase = "set the {name} option{server}"
+    phrase = "set {name}{server}"
     activity = "change options"
 
     def check(self, context: ActionContext) -> None:

@@ -13,13 +13,12 @@ from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.core.sim.moment_counts import hides_rules
+from raftviz.core.sim.server_settings import option_title
 from raftviz.core.sim.units import duration_words, ms_text
 from raftviz.raft.sentences import capitalized
 from raftviz.system.plurals import counted
 
 NO_ACTION = "No action"
-
-_OPTIONS = {"pre_vote": "PreVote", "check_quorum": "CheckQuorum"}
 
 
 class RunNames:
@@ -113,7 +112,7 @@ def _own_settings(comparison: Comparison, moment: Moment) -> Iterator[tuple[str,
     """Yield each setting that differs, with the words for its value."""
     for name in comparison.settings_differ:
         value = getattr(moment.history.settings, name)
-        title = _OPTIONS.get(name) or name.removesuffix("_us").replace("_", " ")
+        title = option_title(name.removesuffix("_us"))
         if name == "variants":
             if not hides_rules(moment):
                 yield name, shown_text(bug_words(value), moment)
