@@ -5,25 +5,28 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple, TypeVar
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
-from raftviz.core.compare.results import BranchResults, Majority
+from raftviz.core.compare.results import BranchResults, Majority, candidacy_term
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.findings.receipts import ticket_holder
 from raftviz.core.explain.harms.conflicts import harm_sentence
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.sim.branch_statistics import is_leading
+from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import hosts_at
 from raftviz.core.sim.units import US_PER_MS, ms_text
 from raftviz.raft.sentences import Text, enumerated, say
-from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.server import Candidate
 from raftviz.raft.state_machine import named_command, passenger_of
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import elided, for_display
 
 _MOST_NAMED = 3
 _LONGEST_QUOTE = 40
 """A run whose name has more characters is called “the original run” or “the new run”, or its name is cut."""
 
-_LATER_TICKET = "{name} gets a ticket {ms:,} ms later"
-_LONGER_WITHOUT_LEADER = "the cluster spends {ms:,} ms longer without a working leader"
+_LEAST_GAP = 0.1
+"""Two counts are worth telling if they differ by at least this share of the higher one."""
 
 _Key = TypeVar("_Key")
 
@@ -37,6 +40,7 @@ class _Predicate(NamedTuple):
 
 _TICKET = _Predicate("has a ticket", "have tickets")
 _RESPONSE = _Predicate("has a response", "have responses")
+_SERVED = _Predicate("is getting responses", "are getting responses")
 _WAITS = _Predicate("is still waiting", "are still waiting")
 _WAITS_WITH_SEAT = _Predicate(
     "is still waiting even though the booking is committed",
@@ -57,9 +61,12 @@ class RunOutcome:
     def __init__(self, cursor: HistoryCursor, results: BranchResults, name: str, shared: int):
         self.moment = moment = cursor.moment
         results.read(moment.count)
-        self.name, self.results, self._shared = name, results, shared
+        self.name, self.results = name, results
+        self._own_events = range(shared, moment.count)
         self.harms = [] if moment.secrecy.hides_harm else harmful(cursor.violations)
         self.hosts = hosts_at(moment)
+        self._leaders = [host.server for host in self.hosts.values() if is_leading(host)]
+        self.leading_terms = {server.current_term for server in self._leaders}
         self.committed = [it for it, by in results.commits.items() if by.event < moment.count]
         self.clients: dict[str, _Predicate] = {}
         """The state of each passenger or client by name, as words for the sentence."""
@@ -79,7 +86,9 @@ class RunOutcome:
         seats = {ticket.result for ticket in self.tickets.values()}
         for client in self.moment.state.clients.values():
             name = self.moment.naming.name(client.id)
-            if client.operation is not None:
+            if self._is_served(client):
+                self.clients[name] = _SERVED
+            elif client.operation is not None:
                 command = client.operation.command
                 passenger = for_display(passenger_of(command.text))
                 is_sold = passenger and command in commands and self.moment.secrecy.shows_commits
@@ -92,10 +101,30 @@ class RunOutcome:
                 )
         self.clients |= dict.fromkeys(self.tickets, _TICKET)
 
+    def _is_served(self, client: Client) -> bool:
+        """Return whether a client writes regularly and no response is overdue."""
+        waited_us = self.moment.time_us - client.operation.invoked_us if client.operation else 0
+        is_overdue = waited_us >= self.moment.history.settings.client_timeout_us
+        return bool(client.every_us and client.answered) and not is_overdue
+
     def since_fork(self, majorities: Mapping[_Key, Majority]) -> dict[_Key, frozenset[int]]:
         """Return the majorities that were counted between the fork and the displayed time."""
-        events = range(self._shared, self.moment.count)
-        return {key: it.servers for key, it in majorities.items() if it.event in events}
+        return {key: it.servers for key, it in majorities.items() if it.event in self._own_events}
+
+    def leader_changes(self) -> int:
+        """Return how often another server has become the leader since the fork."""
+        return sum(event in self._own_events for event in self.results.leader_changes)
+
+    def failed_elections(self) -> int:
+        """Return how many terms have lost their last candidate since the fork, without a winner."""
+        results, count = self.results, self.moment.count
+        ended = {term for event, term in results.ended_candidacies if event in self._own_events}
+        won = {term for (_, term), win in results.wins.items() if win.event < count}
+        return len(ended - won - {candidacy_term(host) for host in self.hosts.values()})
+
+    def waits_us(self) -> list[int]:
+        """Return how long each request took that has been answered since the fork."""
+        return [it.waited_us for it in self.results.responses if it.event in self._own_events]
 
     def violation(self) -> str:
         """Return a clause about the last violation and its harm, or that there is none."""
@@ -111,12 +140,7 @@ class RunOutcome:
 
     def leaders(self, *, has_terms: bool = False) -> str:
         """Return a clause that names the leaders, such as “S1 leads term 2”."""
-        moment = self.moment
-        leaders = [
-            it.server
-            for it in self.hosts.values()
-            if it.is_up and isinstance(it.server.role, Leader)
-        ]
+        moment, leaders = self.moment, self._leaders
         working = [server.id for server in leaders]
         if moment.secrecy.shows_forecasts and not moment.history.is_recording:
             working = WorkingLeaders(moment.history, moment.state).servers
@@ -150,8 +174,8 @@ def outcome_sentence(
 ) -> str:
     """Return a sentence that says how two runs differ.
 
-    It names a violation if there is one. Otherwise, it compares leaders and tickets, and then
-    delays, majorities and single servers.
+    It names a violation if there is one. Otherwise, it compares leaders and tickets, and tells
+    what differed on the way, or else majorities and single servers.
     ``original`` is the index of the run from which the other run forked, or None. Clients that
     exist only in this run get a separate sentence. The run with the index ``changed`` is told first.
     """
@@ -185,20 +209,25 @@ def _harmless_sentence(
 ) -> str:
     one, other = outcomes
     leaders = [it.leaders() for it in outcomes]
-    if leaders[0] == leaders[1] and not one.moment.secrecy.precedes_terms:
-        with_terms = [it.leaders(has_terms=True) for it in outcomes]
-        leaders = with_terms if with_terms[0] != with_terms[1] else leaders
+    terms = [it.leading_terms for it in outcomes]
+    if all(terms) and terms[0] != terms[1] and one.moment.secrecy.shows_terms:
+        leaders = [it.leaders(has_terms=True) for it in outcomes]
     alike, *own = _client_clauses(one, other, apart)
+    # Different leaders already imply one leader change.
+    least_changes = 1 if leaders[0] == leaders[1] else 2
+    on_the_way = [*_differences_on_the_way(outcomes, names, fork_us, least_changes)]
     if leaders[0] != leaders[1]:
         clauses = [_clauses([leader, *more]) for leader, more in zip(leaders, own, strict=True)]
-        return (
-            f"In {_each(names, clauses)}" + f". Either way, {_clauses(alike)}" * bool(alike) + "."
-        )
+        shared = [f"Either way, {_clauses(alike)}."] if alike else []
+        return " ".join([f"In {_each(names, clauses)}.", *shared, *on_the_way[:1]])
     same = _clauses([leaders[0], *alike])
     if any(own):
-        return f"Either way, {same}, but in {_each(names, map(_clauses, own))}."
-    if delay := next(_delays(outcomes, names, fork_us), ""):
-        return f"Either way, {same}, but {delay}."
+        ending = f"Either way, {same}, but in {_each(names, map(_clauses, own))}."
+        return " ".join([ending, *on_the_way[:1]])
+    if on_the_way:
+        troubles = "" if on_the_way[1:] else _troubles(one, other, names)
+        ending = f"Either way, {same}, but {troubles}." if troubles else f"Either way, {same}."
+        return " ".join([ending, *on_the_way[:2]])
     # The requests of the clients that are told apart would decide which run commits more.
     rest = ("" if apart else _commit_difference(one, other, names)) or _troubles(one, other, names)
     if replaced := next(_replacements(one, other, names[0]), ""):
@@ -246,28 +275,55 @@ def _client_clauses(one: RunOutcome, other: RunOutcome, apart: Set[str]) -> list
             left[name], right[name] = here, there
         elif here in (_TICKET, _RESPONSE) and one.values[name] != other.values[name]:
             left[name], right[name] = one.values[name], other.values[name]
-        elif here != _RESPONSE:
+        elif here not in (_RESPONSE, _SERVED):
             alike[name] = here
     return [_grouped(states) for states in (alike, left, right)]
 
 
-def _delays(outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int) -> Iterator[str]:
-    """Yield a clause for each delay between the runs of at least the shortest election timeout."""
-    one, other = outcomes
-    if any(it.moment.network.is_whiteboard or it.moment.history.is_recording for it in outcomes):
+def _differences_on_the_way(
+    outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int, least_changes: int
+) -> Iterator[str]:
+    """Yield a sentence for each notable difference since the fork, the most important first."""
+    if any(it.moment.history.is_recording for it in outcomes):  # A recording can lack events.
         return
-    gaps = [
-        (_LATER_TICKET, name, ticket.time_us - other.tickets[name].time_us)
+    one, other = outcomes
+    secrecy = one.moment.secrecy
+    has_clock = not any(it.moment.network.is_whiteboard for it in outcomes)
+    least_us = min(it.moment.history.settings.election_timeout_us[0] for it in outcomes)
+
+    def delay(template: str, gap_us: int, name: str = "") -> Iterator[str]:
+        if has_clock and abs(gap_us) >= least_us:
+            clause = template.format(name=name, ms=round(abs(gap_us) / US_PER_MS))
+            yield f"In {names[gap_us < 0]}, {clause}."
+
+    if not secrecy.untaught:
+        changes = [it.leader_changes() for it in outcomes]
+        yield from _tally("leader change", changes, names, least_changes)
+    ticket_gaps = {
+        name: ticket.time_us - other.tickets[name].time_us
         for name, ticket in one.tickets.items()
         if name in other.tickets
-    ]
+    }
+    if passenger := max(ticket_gaps, key=lambda name: abs(ticket_gaps[name]), default=""):
+        yield from delay("{name} got a ticket {ms:,} ms later", ticket_gaps[passenger], passenger)
+    if not (secrecy.hides_clients or one.tickets or other.tickets):
+        waits = [it.waits_us() for it in outcomes]
+        yield from _tally("answered request", [len(it) for it in waits], names, least=2)
+        if all(waits):
+            gap_us = max(waits[0]) - max(waits[1])
+            yield from delay("the slowest response took {ms:,} ms longer", gap_us)
     here, there = (it.results.leaderless.between(fork_us, it.moment.time_us) for it in outcomes)
-    gaps.append((_LONGER_WITHOUT_LEADER, "", here - there))
-    least_us = min(it.moment.history.settings.election_timeout_us[0] for it in outcomes)
-    for template, name, gap_us in gaps:
-        if abs(gap_us) >= least_us:
-            delay = template.format(name=name, ms=round(abs(gap_us) / US_PER_MS))
-            yield f"in {names[gap_us < 0]}, {delay}"
+    yield from delay("the cluster spent {ms:,} ms longer without a working leader", here - there)
+    if not secrecy.untaught:
+        yield from _tally("failed election", [it.failed_elections() for it in outcomes], names)
+
+
+def _tally(noun: str, counts: Sequence[int], names: Sequence[str], least: int = 1) -> Iterator[str]:
+    """Yield a sentence with the counts of both runs, if they differ notably and by ``least``."""
+    few, many = sorted(counts)
+    if many - few >= max(least, _LEAST_GAP * many):
+        run, others = names[counts.index(many)], f"{few:,}" if few else "none"
+        yield f"Since the split, {run} has had {counted(many, noun)} and the other run {others}."
 
 
 def _replacements(one: RunOutcome, other: RunOutcome, run: str) -> Iterator[str]:
@@ -298,7 +354,8 @@ def _commit_difference(one: RunOutcome, other: RunOutcome, names: Sequence[str])
         counts = [len(it.committed) for it in (one, other)]
         if counts[0] == counts[1]:
             return "the runs commit different entries"
-        return f"more entries are committed in {names[counts[0] < counts[1]]}"
+        more = counted(abs(counts[0] - counts[1]), "more entry")
+        return f"{names[counts[0] < counts[1]]} has committed {more}"
     return ""
 
 

@@ -21,6 +21,7 @@ from raftviz.raft import messages
 from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.panels.compare.outcome_text import RunOutcome, outcome_sentence
 from raftviz.ui.panels.compare.run_names import RunNames
+from tests.ui.panels.compare.raw_tallies import false_tallies
 
 PASSENGERS = {-1: "Ann", -2: "Bob"}
 
@@ -125,14 +126,14 @@ CLAIM = re.compile(
 )
 UNCHECKED = re.compile(
     r"So far, the outcome is the same|either way$|without a working leader|commit different entries"
-    r"|more entries are committed"
+    r"|has committed \d+ more entr|^Since the split"
 )
 
 
 def faults(sentence, beside):
     """Return the false or unreadable claims of a sentence, and the differences that it omits."""
     one, other = both = [RawRun(cursor) for cursor in beside.cursors]
-    found = []
+    found = false_tallies(sentence, beside)
     for part in re.split(r"\. (?:Also, )?|, but |: ", sentence):
         named = re.match("[Ii]n “([AB])”", part)
         runs = [both["AB".index(named[1])]] if named else both
@@ -148,7 +149,7 @@ def faults(sentence, beside):
         is_leaderless = "there's no leader" in part
         if is_leaderless and any(run.leaders for run in runs):
             found.append(part)
-        if later := re.search(r"(\w+) gets a ticket (\d+) ms later", part):
+        if later := re.search(r"(\w+) got a ticket (\d+) ms later", part):
             times = [run.tickets[later[1]][0] for run in both]
             gap_us = 2 * runs[0].tickets[later[1]][0] - sum(times)
             if abs(gap_us - ms(int(later[2]))) > ms(1):
