@@ -19,6 +19,7 @@ from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
+from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.place_sizes import PlaceSizes
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.presenter.talk_keys import TalkKeys
@@ -151,9 +152,13 @@ class Layouts(QObject):
         self._arrangement.forget()
 
     def room_for_settings(self, *, is_wanted: bool) -> tuple[int, int] | None:
-        """Return the result of ``LessonPanel.room_for_settings``, or None without this panel."""
+        """Return the top and the bottom of what a lesson or a comparison leaves free, or None."""
         lesson = self._window.panels[PanelId.LESSON].view
-        return None if lesson is None else lesson.room_for_settings(is_wanted=is_wanted)
+        room = None if lesson is None else lesson.room_for_settings(is_wanted=is_wanted)
+        if page := self._window.context.get(CompareController).view:
+            below_buttons = page.room_for_settings(is_wanted=is_wanted and room is None)
+            return room or (below_buttons if page.isVisible() else None)
+        return room
 
     def _leave_step(self) -> None:
         self._arrangement.forget(WindowMode.LESSON)

@@ -66,7 +66,7 @@ class ViewUpdater(QObject):
         if session.has_passed_events:  # A user who steps needs the whole caption.
             self._mode_hint.hide_paused()
         if self._compare.showing and session.spoilers.secrecy.hides_cluster:
-            self._compare.toggle()  # A comparison shows more than the deciding server knows.
+            self._controller.comparing.stop()  # It shows more than the deciding server knows.
         if self._compare.showing:
             self._compare.show_moment()
         self._show_branch(session)

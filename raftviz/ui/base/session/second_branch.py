@@ -14,7 +14,7 @@ from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
-from raftviz.core.session.undo import Edit
+from raftviz.core.session.undo import Cursor, Edit
 from raftviz.core.sim.history import Branch
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.selector import SessionSelector
@@ -75,6 +75,8 @@ class SecondBranch(QObject):
         self._refresh = refresh
         self._home: Session | None = None
         self._guest_stack: QUndoStack | None = None
+        self._opened_at: Cursor | None = None
+        """The position at which the user opened the comparison, until they change something in it."""
         self.beside: LinkedCursors | None = None
         self.way_back: Callable[[], object] | None = None
         """The function that shows what the user returns to by closing the comparison, if any."""
@@ -98,12 +100,23 @@ class SecondBranch(QObject):
             guest = looked_at
         controller.pause()
         controller.show_status("")
-        self._home, self.way_back = controller.session, None
+        self._home, self._opened_at = controller.session, controller.session.cursor
+        self.way_back = self._return_to_opening_time
         self.beside = LinkedCursors(controller.session, branch, guest)
         if guest is not None:
             self._guest_stack = QUndoStack(self)
             guest.on_edit = self._push_guest
         self.changed.emit()
+        self._refresh()
+
+    def _return_to_opening_time(self) -> None:
+        session, opened_at = self._controller.session, self._opened_at
+        if opened_at is None:
+            return
+        if session.branch is opened_at.branch:
+            session.restore_cursor(opened_at)
+        else:
+            session.seek(opened_at.time_us)
         self._refresh()
 
     def show_saved(self) -> None:
@@ -113,6 +126,7 @@ class SecondBranch(QObject):
             return
         other, is_right = session.compared, session.is_right
         self.start(other.branch, other if isinstance(other, Session) else None)
+        self._opened_at = None  # The user has seen no time before this comparison.
         if is_right:
             self.swap()
 
@@ -140,12 +154,13 @@ class SecondBranch(QObject):
     def suspend(self) -> Callable[[], None]:
         """End the comparison. Return a function that starts it again while its session is open."""
         home = self._home or self._controller.session
-        other, is_right, way_back = home.compared, home.is_right, self.way_back
+        other, is_right = home.compared, home.is_right
+        way_back, opened_at = self.way_back, self._opened_at
 
         def resume() -> None:
             home.compared, home.is_right = other, is_right
             self.show_saved()
-            self.way_back = way_back
+            self.way_back, self._opened_at = way_back, opened_at
 
         self.stop()
         return resume
@@ -163,8 +178,10 @@ class SecondBranch(QObject):
     def bound(self, edit: Edit) -> Edit:
         """Return an edit that stores which branch of the comparison has the focus.
 
-        When the user undoes or redoes this edit, the same branch gets the focus again.
+        When the user undoes or redoes this edit, the same branch gets the focus again. After an
+        edit, closing the comparison keeps the displayed time, so that the edit stays in view.
         """
+        self._opened_at = None
         return edit if self.beside is None else self.beside.bind_to_side(edit)
 
     def _push_guest(self, edit: Edit) -> None:

@@ -44,7 +44,8 @@ _LEAST_WIDTH = 220
 class SettingsPopover(QFrame):
     """Shows the settings at the displayed time.
 
-    ``room`` receives whether the popover is open. It returns the top and the bottom of what a lesson leaves free.
+    ``room`` receives whether the popover is open. It returns the top and the bottom of what a lesson or
+    a comparison leaves free.
     """
 
     close_wanted = Signal()

@@ -3,7 +3,7 @@
 from bisect import bisect_right
 from collections.abc import Mapping
 
-from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtCore import QPoint, Qt, QTimer, Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import (
     QFrame,
@@ -113,8 +113,9 @@ class CompareView(QWidget):
         self.sentence.setContentsMargins(8, 0, 8, 0)
         row_layout(self._causes_row, self.causes, (self.warning, 1), margins=(8, 0, 8, 0))
         play = self._button(actions["play-from-start"])
-        words = row_layout(None, (self.sentence, 1), play, margins=(0, 0, 8, 0)), self._causes_row
-        parts = self._top_band(actions), *words, (self.diagrams, 1), (self._stages, 1)
+        words = row_layout(None, (self.sentence, 1), play, margins=(0, 0, 8, 0))
+        self._words = column_layout(None, words, self._causes_row, margins=0, spacing=GAP)
+        parts = self._top_band(actions), self._words, (self.diagrams, 1), (self._stages, 1)
         column_layout(self, *parts, margins=0, spacing=GAP)
 
     def _top_band(self, actions: Mapping[str, QAction]) -> QFrame:
@@ -169,6 +170,16 @@ class CompareView(QWidget):
         if self._beside is not None:
             self.show_moment(self._beside, self._picked)
             self.take_focus()
+
+    def room_for_settings(self, *, is_wanted: bool) -> tuple[int, int]:
+        """Return the top and the bottom of the room below the buttons, in the window's coordinates.
+
+        The settings take the right third of the window. While they're wanted, the sentence avoids it.
+        """
+        window = self.window()
+        self._words.setContentsMargins(0, 0, window.width() // 3 if is_wanted else 0, 0)
+        top = self.mapTo(window, QPoint()).y()
+        return top + self._band.height() + GAP, top + self.height()
 
     def _show_planner(self) -> None:
         if any(pane.canvas.planner.is_active for pane in self.panes.values()):

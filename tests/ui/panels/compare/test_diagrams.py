@@ -1,6 +1,8 @@
 """The two diagrams of a comparison, their sentences, and the button that offers them."""
 
 import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QToolButton
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
@@ -9,6 +11,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
 from raftviz.ui.panels.compare.page import CompareView
 from raftviz.ui.teaching.share import diagram_picture
 from tests.ui.user import Person, SharedWindow
@@ -38,7 +41,7 @@ def outcomes(person: Person) -> CompareView:
 def test_the_button_shows_both_outcomes(person: Person) -> None:
     view = outcomes(person)
     assert [scope.heading.title for scope in view.scopes()] == TITLES
-    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads. In “As it was”, S")
+    assert view.sentence.text().startswith("In “S2 crashes”, S1 leads term 1. In “As it was”, S")
 
 
 def test_the_page_says_that_the_runs_have_two_causes(person: Person) -> None:
@@ -170,3 +173,37 @@ def test_a_secret_bug_is_not_named(person: Person, monkeypatch: pytest.MonkeyPat
     monkeypatch.setattr("raftviz.core.sim.history.Moment.hides_bug", True)
     person.window.compare.show_moment()
     assert "bug" not in " ".join(it.text() for it in view.causes.menu().actions())
+
+
+def test_esc_returns_to_the_time_at_which_the_comparison_opened(person: Person) -> None:
+    before = person.session.cursor
+    outcomes(person)
+    person.press("Esc")
+    assert person.session.cursor == before
+
+
+def test_esc_keeps_the_selected_branch_and_returns_to_the_same_time(person: Person) -> None:
+    outcomes(person)
+    person.window.compare.turn()
+    person.press("Esc")
+    assert (person.session.branch, person.session.time_us) == (person.session.history.root, ms(400))
+
+
+def test_esc_keeps_an_action_of_the_comparison_in_view(person: Person) -> None:
+    outcomes(person)
+    person.window.controller.dispatch(acts.Crash(3))
+    acted = person.session.cursor
+    person.press("Esc")
+    assert person.session.cursor == acted
+
+
+@pytest.mark.slow
+def test_the_settings_cover_neither_the_close_button_nor_the_sentence(person: Person) -> None:
+    view, settings = outcomes(person), person.window.context.get(ClusterSettingsController)
+    settings.open()
+    QApplication.processEvents()
+    compare = person.window.context.actions["compare"]
+    (close,) = (it for it in view.findChildren(QToolButton) if it.defaultAction() is compare)
+    for widget in (close, view.sentence):
+        area = widget.rect().translated(widget.mapTo(person.window, QPoint()))
+        assert not area.intersects(settings.popover.geometry())
