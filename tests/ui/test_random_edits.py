@@ -33,7 +33,7 @@ from tests.ui.user import Person, SharedWindow
 
 parts = st.floats(0, 1)
 
-ACTS = ("K", "R", "P", "T", "C", "D", "U", "H", "Shift+X")
+ACTS = ("K", "R", "P", "T", "C", "D", "H", "Shift+X")
 GOING = ("Right", "Left", "Shift+Right", "Shift+Left", "Home", "End")
 LOOKING = ("1", "2", "3", "M", "Shift+M", "Esc", "Ctrl+Down", "Ctrl+Up", "N", "Ctrl+B")
 
@@ -71,6 +71,10 @@ class RandomWindowActions(RuleBasedStateMachine):
     @rule(key=st.sampled_from(ACTS))
     def act(self, key: str) -> None:
         self.person.press(key)
+
+    @rule()
+    def duplicate(self) -> None:
+        self.person.window.context.actions["duplicate"].trigger()
 
     @rule(key=st.sampled_from(GOING))
     def go(self, key: str) -> None:

@@ -47,7 +47,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "undo", "Undo", "Edit", ("Ctrl+Z",),
         "Undo your last change and go back to the moment you made it.",
-        _undo, _can_undo, says=_undo_text,
+        _undo, _can_undo, short="Undo", says=_undo_text,
     ),
     WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),

@@ -126,12 +126,12 @@ class TestKeyboard:
         person.press("M")
         held = person.selected_message()
         assert held is not None
-        person.press("G")
+        person.choose("hold")
         assert isinstance(person.state.flights[held], HeldFlight)
         for _ in range(60):
             person.press("Alt+Shift+Right")
         assert isinstance(person.state.flights[held], HeldFlight)
-        person.press("G")
+        person.choose("hold")
         assert not isinstance(person.state.flights[held], HeldFlight)
 
     @pytest.mark.slow
@@ -373,13 +373,13 @@ class TestTheWindow:
 
 class TestDisks:
     @pytest.mark.long
-    def test_a_shortcut_compacts_the_log_of_the_selected_server(self, person: Person) -> None:
+    def test_the_menu_compacts_the_log_of_the_selected_server(self, person: Person) -> None:
         play_until_led(person)
         for _ in range(12):
             person.press("Shift+Right")
         leader = person.leader().id
         person.press(str(leader))
-        person.press("Z")
+        person.choose("compact")
         log = person.leader().server.log
         assert log.snapshot_index == person.leader().server.last_applied > 0
 
@@ -391,14 +391,14 @@ class TestDisks:
         leader = person.leader().id
         follower = 1 if leader != 1 else 2
         person.press(str(follower))
-        person.press("Y")
+        person.choose("fill-disk")
         assert person.state.hosts[follower].disk.full
         person.press("C")
         for _ in range(40):
             person.press("Alt+Shift+Right")
         host = person.state.hosts[follower]
         assert host.disk.durable.log.last_index < host.server.log.last_index
-        person.press("Y")
+        person.choose("fill-disk")
         for _ in range(40):
             person.press("Alt+Shift+Right")
         assert person.state.hosts[follower].disk.durable.log.last_index >= 2

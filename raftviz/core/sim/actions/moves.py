@@ -45,9 +45,10 @@ def whiteboard_obstacle(settings: Settings, network: Network) -> str:
     """Return why a cluster with these options cannot go to the whiteboard, or an empty text."""
     for server in (*range(1, settings.servers + 1), *network.overrides):
         options = network.current_options(settings.options, server)
-        for option, _ in _TIMED_OPTIONS:
+        for (option, _), title in _TIMED_OPTIONS.items():
             if obstacle := timed_option_obstacle(option, getattr(options, option)):
-                return f"{obstacle}. Change the “{option}” option first"
+                remedy = "Choose another way to read" if option == "reads" else f"Turn off {title}"
+                return f"{obstacle}. {remedy} first"
     return ""
 
 

@@ -18,6 +18,7 @@ from typing import Any
 import attrs
 from markdown_it.token import Token
 
+from raftviz.compat.former_keys import without_former_keys
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
@@ -349,6 +350,7 @@ class _LessonReader:
 
     def _text(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
+        text = without_former_keys(text)
         shown, other = in_window(text), outside_window(text)
         for reference, target, at in (*references(shown), *references(other or "")):
             self.links.setdefault((reference, target), line + at)

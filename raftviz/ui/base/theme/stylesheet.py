@@ -66,12 +66,15 @@ QToolButton#close-card { color: $muted; background: transparent; border: 1px sol
 QToolButton#close-card:hover, QToolButton#close-card:focus { color: $text; border-color: $accent; }
 #toolbar QToolButton, #play-bar QToolButton[tool="true"] { padding: 5px 9px; }
 #toolbar QToolButton:focus, #play-bar QToolButton[tool="true"]:focus { padding: 4px 8px; }
+#toolbar QToolButton[tight="true"] { padding: 5px 4px; }
+#toolbar QToolButton[tight="true"]:focus { padding: 4px 3px; }
 #toolbar QToolButton#type-request { padding-left: 0; padding-right: 0; }
 #toolbar QToolButton:pressed { background: $accent_soft; }
 #toolbar QToolButton#search { color: $muted; }
 QFrame#switch { background: $tint; border: 1px solid $rim; border-radius: 9px; }
 #toolbar #switch QToolButton { background: transparent; }
 #toolbar #switch QToolButton:!focus:!hover { border-color: transparent; }
+#toolbar #switch QToolButton[blocked="true"] { color: $muted; }
 #toolbar #switch QToolButton[current="true"] { color: $accent; background: $accent_soft; }
 #play-bar QToolButton[bare="true"] { background: transparent; border: 2px solid transparent; padding: 3px; }
 #play-bar QToolButton[bare="true"]:hover, #play-bar QToolButton[bare="true"]:focus { border-color: $accent; }
@@ -123,12 +126,13 @@ QPushButton[cell="true"]:focus { padding: 2px 1px; }
 QPushButton[usual="true"] { color: $accent; background: $accent_soft; font-weight: 600; }
 QFileDialog QToolButton, QFileDialog QToolButton:focus { padding: 2px; }
 QToolButton#time { font-weight: 600; }
-QToolButton#speed, QToolButton#drawer { color: $muted; }
+QToolButton#auto-speed, QToolButton#drawer { color: $muted; }
+#play-bar QToolButton#auto-speed:checked { color: $accent; background: $accent_soft; }
 QToolButton#present { color: $accent; background: $accent_soft; border: 1px solid transparent;
     border-radius: 11px; padding: 2px 10px; font-weight: 600; }
 QToolButton#present:hover, QToolButton#present:focus { border-color: $accent; }
 QToolButton#choose-plots::menu-indicator,
-QToolButton#time::menu-indicator, QToolButton#speed::menu-indicator { image: none; width: 0; }
+QToolButton#time::menu-indicator { image: none; width: 0; }
 QPlainTextEdit { background: $surface; color: $text; border: 1px solid $edge; border-radius: 8px;
     padding: 4px 8px; }
 QPlainTextEdit:focus { border: 2px solid $accent; padding: 3px 5px; }
@@ -171,6 +175,7 @@ QSlider#setting::handle { width: 16px; margin: -8px 0; background: $accent; bord
 QSlider#setting[switch="true"] { min-width: 42px; max-width: 42px; }
 QSlider#setting[switch="true"]::groove { height: 20px; border-radius: 10px; }
 QSlider#setting[switch="true"]::handle { margin: 0; }
+QSlider#setting[quiet="true"]::handle { background: $muted; }
 QSlider#setting::handle:focus { border-color: $text; }
 QTreeView#case-moves { border: 2px solid transparent; }
 QTreeView#case-moves:focus { border-color: $accent; }

@@ -36,7 +36,8 @@ class SettingsForm(QWidget):
             line = row_layout(None, (editor.title, 1), editor.reset, editor.field, spacing=2)
             add_items(columns[editor.row.group], line, editor.slider)
         for option in self.options.values():
-            option.field.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+            if not option.row.choices:  # A list is as wide as its longest choice.
+                option.field.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
             columns[option.row.group].addLayout(
                 row_layout(None, (option.title, 1), (option.field, 1))
             )

@@ -21,7 +21,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import OptionButton, option_button
-from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
+from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP
 from raftviz.ui.base.widgets.plain_text import literal, set_plain
@@ -128,7 +128,7 @@ class SettingsPopover(QFrame):
         self.send.setAccessibleName("Write")
         self.send.setToolTip("Send a write to the leader and start playing.")
         self.send.clicked.connect(self._send)
-        self.took, self.leader = ElidedLabel(), text_label()
+        self.took, self.leader = text_label(), text_label()
         self.took.setToolTip("How long each write took to get a response, newest first.")
         self.leader.setToolTip(
             "The current leader, and how much of the time since your last change there was a leader that "
@@ -140,11 +140,11 @@ class SettingsPopover(QFrame):
         grid.setContentsMargins(8, 4, 4, 6)
         grid.setVerticalSpacing(3)
         grid.setColumnStretch(1, 1)
-        for line, title in enumerate(("Response", "Leader")):
+        for line, title in ((0, "Response"), (2, "Leader")):
             grid.addWidget(text_label(title, tone="muted", wraps=False), line, 0)
-        grid.addWidget(self.took, 0, 1)
-        grid.addWidget(self.send, 0, 2)
-        grid.addWidget(self.leader, 1, 1, 1, 2)
+        grid.addWidget(self.send, 0, 1, Qt.AlignmentFlag.AlignRight)
+        grid.addWidget(self.took, 1, 0, 1, 2)
+        grid.addWidget(self.leader, 2, 1)
         self.note = text_label()
         """Shows a mistake in a typed value, why rows are disabled, or the warning about the timing."""
         self.note.setObjectName("hint")
@@ -285,7 +285,7 @@ class SettingsPopover(QFrame):
         if not self.isHidden():
             moment = self._controller.session.moment
             self._effects.follow(moment)
-            self.took.show_text(self._effects.requests_text(moment))
+            set_plain(self.took, self._effects.requests_text(moment))
             set_plain(self.leader, self._effects.leader_text(moment))
 
     # Position

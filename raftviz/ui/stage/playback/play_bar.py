@@ -16,6 +16,7 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.stage.playback import state_buttons
+from raftviz.ui.stage.playback.speed_control import SpeedControl
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 
 _PLAYBACK = {"step-back": "step-back-by", "play": "play", "step": "step-by"}
@@ -63,7 +64,7 @@ class PlayBar(QFrame):
         self.time = state_buttons.TimeButton(actions[id_] for id_ in _TIME_MENU)
         self.present = state_buttons.PresentButton()
         self.present.clicked.connect(actions["end"].trigger)
-        self.speed = state_buttons.SpeedButton(context.controller.set_speed)
+        self.speed = SpeedControl(context.controller.set_speed)
         context.controller.speed_changed.connect(self.speed.show_playback)
         tip = "Show or hide the diagram, timeline, clients, state machines, and plots."
         self.drawer = tool_button("Diagram ▴", tip=tip, name="Diagram")
@@ -71,7 +72,7 @@ class PlayBar(QFrame):
         self.drawer.clicked.connect(self._toggle_drawer)
         self.is_drawer_open = False
         context.arrangement.changed.connect(self._show_drawer)
-        for button in (back, step, self.time, self.speed, self.drawer):
+        for button in (back, step, self.time, self.drawer):
             button.setProperty("bare", "true")
         self.tools: dict[str, QToolButton] = {}
         """The buttons that a step of a lesson has added, by the ids of their commands."""
@@ -135,7 +136,7 @@ class PlayBar(QFrame):
         needed += (button for button in (self.present, self.outcomes) if not button.isHidden())
         room = self.width() - 2 * _SIDE - _LEAST_SLIDER_WIDTH
         room -= sum(button.sizeHint().width() + _SPACING for button in needed)
-        optional: list[QToolButton] = [self.drawer, self.speed]
+        optional: list[QToolButton] = [self.drawer]
         if _hides_time(self._context.controller.session):
             self.time.hide()
         else:
@@ -143,6 +144,7 @@ class PlayBar(QFrame):
         for button in optional:
             room -= button.sizeHint().width() + _SPACING
             button.setVisible(room >= 0)
+        self.speed.fit_into(room - _SPACING)
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

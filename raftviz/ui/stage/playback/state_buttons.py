@@ -1,16 +1,13 @@
-"""The buttons of the play bar that show the speed, the simulated time and the age of the shown state."""
+"""The buttons of the play bar that show the simulated time and the age of the shown state."""
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable
-from fractions import Fraction
-from functools import partial
+from collections.abc import Iterable
 
 from PySide6.QtCore import QEvent, QSize, Qt, QTimer
-from PySide6.QtGui import QAction, QActionGroup, QShowEvent
+from PySide6.QtGui import QAction, QShowEvent
 from PySide6.QtWidgets import QMenu, QStyleOptionToolButton, QToolButton
 
 from raftviz.core.session.history_cursor import SimultaneousEvents
-from raftviz.core.session.playback import SPEEDS, Playback, speed_text
 from raftviz.core.session.session import LiveState, Session
 from raftviz.core.sim.units import US_PER_S
 from raftviz.system.platforms.keyboard import native_keys
@@ -47,46 +44,6 @@ class SteadyButton(QToolButton):
             for text in (self.longest, self.text())
         )
         return super().sizeHint() + QSize(max(0, longest - current), 0)
-
-
-class SpeedButton(SteadyButton):
-    """Shows the playback speed, or *Auto* if raftviz chooses the speed.
-
-    If the user clicks the button, a menu of speeds opens. ``choose`` is called with one of ``SPEEDS``, or
-    with None for *Auto*.
-    """
-
-    def __init__(self, choose: Callable[[Fraction | None], object]) -> None:
-        super().__init__(f"{speed_text(SPEEDS[0])} ▾", "speed")
-        self.setAccessibleName("Playback speed")
-        self.setToolTip(
-            native_keys(
-                "Choose the playback speed. Auto slows down for elections, commits, failures, and your "
-                "actions. Press [ for slower, ] for faster, or Shift+Space for Auto."
-            )
-        )
-        self._choices = QActionGroup(self)
-        for speed in (None, *SPEEDS):
-            action = self._choices.addAction(speed_text(speed))
-            action.setCheckable(True)
-            action.triggered.connect(partial(choose, speed))
-        menu = QMenu(self)
-        menu.addActions(self._choices.actions())
-        menu.insertSeparator(self._choices.actions()[1])
-        self.setPopupMode(QToolButton.ToolButtonPopupMode.InstantPopup)
-        self.setMenu(menu)
-
-    def show_playback(self, playback: Playback) -> None:
-        """Show the speed that the user chose. The menu also says how fast *Auto* plays now."""
-        chosen = speed_text(playback.speed)
-        self.setText(f"{chosen} ▾")
-        set_description(self, chosen)
-        auto, *fixed = self._choices.actions()
-        now = f" (now {speed_text(playback.current_speed)})" if playback.speed is None else ""
-        auto.setText(f"Auto{now}")
-        auto.setChecked(playback.speed is None)
-        for action in fixed:
-            action.setChecked(action.text() == chosen)
 
 
 class TimeButton(SteadyButton):

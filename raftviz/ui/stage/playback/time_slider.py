@@ -58,7 +58,13 @@ _SHORTEST_US = 100_000
 """The least time that the slider spans."""
 
 _HEADROOM = 1.25
-"""When the simulation reaches the end of the slider, the slider spans this multiple of the distance so far."""
+"""At first, the slider spans this multiple of the run's distance."""
+
+_GROWTH, _SHORTEST_GROWN_US = 2, 600_000
+"""When the run reaches its end, the slider grows by this factor, and at least enough for an election.
+
+Each growth moves the handle and all marks, so it has to be rare.
+"""
 
 _KEYS = (Qt.Key.Key_Left, Qt.Key.Key_Right)
 
@@ -146,18 +152,20 @@ class TimeSlider(QWidget):
             self._head = self._length = self._read = 0
             self._scale = SliderScale(branch.begins_us)
             self._spans, self._milestones, self._marks_of = [], [], ()
-        elif self._move_ends:
-            self._head = self._length = 0
         self._read_events(count)
-        self._move_ends = move_ends(moment)
+        had_moves, self._move_ends = bool(self._move_ends), move_ends(moment)
+        if had_moves != bool(self._move_ends):
+            self._head = self._length = 0
         if self._move_ends:
             self._begin, self._head = 0, len(self._move_ends) - 1
-            self._length = max(1, self._head)
+            if not self._length or self._head > self._length:
+                self._length = max(1, self._head, _GROWTH * self._length)
         else:
             reached = min(max(self._head, branch.time_at(count)), moment.known_us)
             self._begin, self._head = branch.begins_us, max(reached, moment.time_us)
             if (distance := self._distance(self._head)) >= self._length:
-                self._length = max(_SHORTEST_US, round(_HEADROOM * distance))
+                grown = max(_SHORTEST_GROWN_US, _GROWTH * self._length) if self._length else 0
+                self._length = max(_SHORTEST_US, grown, round(_HEADROOM * distance))
         self._repaint_if_changed()
 
     def _repaint_if_changed(self) -> None:

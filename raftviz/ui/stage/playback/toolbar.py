@@ -1,21 +1,28 @@
-"""The toolbar: Home, clock or whiteboard, the most frequent actions, settings, rules and the search."""
+"""The toolbar: Home, clock or whiteboard, Undo, the most frequent actions, settings, rules and the search."""
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QFrame, QSizePolicy, QToolButton
+from PySide6.QtWidgets import QApplication, QFrame, QSizePolicy, QToolButton
 
 from raftviz.core.reference.panel_titles import panel_title
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.session.command_type import obstacle_of
+from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import action_button, tool_button
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.place_frame import GAP
 from raftviz.ui.stage.playback.state_buttons import SteadyButton
 
-_COMMANDS = ("home-page", "request", "type-request", "crash-leader", "load", "rules")
+_COMMANDS = ("home-page", "undo", "request", "type-request", "crash-leader", "load", "rules")
 """The commands that have a plain button. None of them acts on the selection."""
+
+_MODE_TIPS = {
+    "clock": "Start the clock from here.",
+    "whiteboard": "Stop the clock and continue one move at a time.",
+}
 
 _SEARCH = "Search…"
 
@@ -24,6 +31,9 @@ _MORE = "…"
 
 _SPACES = 120
 """The width in pixels of all gaps in the toolbar, and of the margins in the search field."""
+
+_ROOMY_WIDTH = 800
+"""In a toolbar with fewer pixels at the normal text size, the buttons have narrower margins."""
 
 _LEAST_WIDTH = 40
 """The width in pixels to which a button can shrink in a very narrow window."""
@@ -35,19 +45,19 @@ class Toolbar(QFrame):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self.setObjectName("toolbar")
+        self._controller = context.controller
         actions = self._actions = context.actions
         buttons = self._buttons = {id_: action_button(actions[id_]) for id_ in _COMMANDS}
         partition = buttons["heal"] = SteadyButton(actions["partition"].iconText())
-        home, write, typed, crash, network, rules = (buttons[id_] for id_ in _COMMANDS)
-        clock = tool_button("Clock", tip="Start the clock from here.")
-        board = tool_button("Whiteboard", tip="Stop the clock and continue one move at a time.")
+        home, undo, write, typed, crash, network, rules = (buttons[id_] for id_ in _COMMANDS)
+        clock, board = (tool_button(name.title(), tip=tip) for name, tip in _MODE_TIPS.items())
         search = _SearchField()
         buttons |= {"clock": clock, "whiteboard": board, "partition": partition, "palette": search}
         switch = QFrame()
         switch.setObjectName("switch")
         row_layout(switch, clock, board, margins=0, spacing=0)
         writes = row_layout(None, write, typed, margins=0, spacing=1)
-        parts = home, switch, None, writes, crash, partition, network, rules, (search, 100)
+        parts = home, switch, undo, None, writes, crash, partition, network, rules, (search, 100)
         row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
         for button in buttons.values():
             button.setMinimumWidth(_LEAST_WIDTH)
@@ -56,7 +66,8 @@ class Toolbar(QFrame):
         typed.setMinimumWidth(_LEAST_WIDTH // 2)
         actions["type-request"].changed.connect(lambda: typed.setText(_MORE))
         self._of_cluster = switch, write, typed, crash, partition, network
-        for part in self._of_cluster:
+        self._has_cluster = True
+        for part in (*self._of_cluster, undo):
             policy = part.sizePolicy()
             policy.setRetainSizeWhenHidden(True)
             part.setSizePolicy(policy)
@@ -66,7 +77,9 @@ class Toolbar(QFrame):
         actions["whiteboard"].changed.connect(self._show_mode)
         actions["rules"].changed.connect(self._fit_rules)
         actions["heal"].enabledChanged.connect(self._show_partition_or_heal)
+        actions["undo"].enabledChanged.connect(self._show_undo)
         self._show_mode()
+        self._show_undo()
         self._show_partition_or_heal()
 
     def button(self, command: str) -> QToolButton:
@@ -77,10 +90,19 @@ class Toolbar(QFrame):
         """Show the buttons that act on the cluster only while the window shows a cluster."""
         for part in self._of_cluster:
             part.setVisible(has_cluster)
+        self._has_cluster = has_cluster
+        self._show_undo()
+
+    def _show_undo(self) -> None:
+        self._buttons["undo"].setVisible(self._has_cluster and self._actions["undo"].isEnabled())
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        for button in {*self._buttons.values()} - {self._buttons["palette"]}:
+            set_style_property(button, "tight", self.width() < _ROOMY_WIDTH * word_scale())
+            # Until its style changes, a button remembers its size.
+            QApplication.sendEvent(button, QEvent(QEvent.Type.StyleChange))
         self._fit_rules()
 
     def _fit_rules(self) -> None:
@@ -92,15 +114,23 @@ class Toolbar(QFrame):
             rules.setText(panel_title("rules"))
 
     def _choose(self, *, whiteboard: bool) -> None:
-        if self._actions["whiteboard"].isChecked() != whiteboard:
-            self._actions["whiteboard"].trigger()
+        """Switch to a mode, or say why that isn't possible."""
+        action = self._actions["whiteboard"]
+        if action.isChecked() == whiteboard:
+            return
+        if obstacle := obstacle_of(action):
+            self._controller.show_status(obstacle)
+        else:
+            action.trigger()
 
     def _show_mode(self) -> None:
         action = self._actions["whiteboard"]
-        for name in ("clock", "whiteboard"):
+        for name, tip in _MODE_TIPS.items():
             button, is_current = self._buttons[name], action.isChecked() == (name == "whiteboard")
-            button.setEnabled(action.isEnabled())
-            button.setAccessibleDescription("Current mode" if is_current else "")
+            obstacle = "" if is_current else obstacle_of(action)
+            button.setToolTip(f"{tip}\n{obstacle}".rstrip())
+            button.setAccessibleDescription("Current mode" if is_current else obstacle)
+            set_style_property(button, "blocked", bool(obstacle))
             set_style_property(button, "current", is_current)
 
     def _show_partition_or_heal(self) -> None:

@@ -262,7 +262,7 @@ def _snapshot_text(context: AppContext) -> str:
 
 DISK_COMMANDS: tuple[WindowCommand, ...] = (
     action_command(
-        acts.Compact, ("compact", "Take a snapshot", "Disk"), "Z",
+        acts.Compact, ("compact", "Take a snapshot", "Disk"), "",
         "Replace the applied entries in this server's log with a snapshot. If no server is selected, the "
         "leader takes the snapshot.",
         acts.Compact("leader"), says=_snapshot_text,
@@ -281,11 +281,11 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
         "Apply the next committed entries to this server's slow state machine now.",
     ),
     action_command(
-        acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "Y",
+        acts.FillDisk, ("fill-disk", "Fill or free the disk", "Disk"), "",
         "Fill this server's disk so that nothing more can be saved. If the disk is already full, free up space.",
     ),
     action_command(
-        acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "W",
+        acts.FailWrite, ("fail-write", "Make the next write fail", "Disk"), "",
         "Make this server's next disk write fail. The server then retries the write.",
     ),
     action_command(
@@ -338,15 +338,15 @@ MESSAGE_COMMANDS: tuple[WindowCommand, ...] = (
         hint="Select a cut link first.",
     ),
     action_command(
-        acts.Duplicate, ("duplicate", "Duplicate", _MESSAGE), "U",
+        acts.Duplicate, ("duplicate", "Duplicate", _MESSAGE), "",
         "Make this message arrive twice.",
     ),
     action_command(
-        acts.Hold, ("hold", "Hold or release", _MESSAGE), "G",
+        acts.Hold, ("hold", "Hold or release", _MESSAGE), "",
         "Hold this message in flight, or release it if it's already held.",
     ),
     action_command(
-        acts.Delay, ("delay", "Delay", _MESSAGE), "B",
+        acts.Delay, ("delay", "Delay", _MESSAGE), "",
         "Delay this message by 30 ms.",
     ),
     action_command(

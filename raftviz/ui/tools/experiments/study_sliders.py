@@ -2,60 +2,16 @@
 
 from functools import partial
 
-from PySide6.QtCore import QEvent, QSignalBlocker, Qt
-from PySide6.QtGui import QMouseEvent, QWheelEvent
-from PySide6.QtWidgets import QSlider, QStyle, QWidget
+from PySide6.QtCore import QSignalBlocker
+from PySide6.QtWidgets import QWidget
 
-from raftviz.tools.experiments.sliders import Slider
 from raftviz.ui.base.qt.announcements import announce
-from raftviz.ui.base.qt.menu_keys import keep_keys
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, field_label, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
 from raftviz.ui.base.widgets.line_breaks import unbroken
 from raftviz.ui.base.widgets.plain_text import literal, set_plain
+from raftviz.ui.base.widgets.step_slider import StepSlider
 from raftviz.ui.tools.experiments.study_controller import StudyController
-
-_Key = Qt.Key
-_KEYS = (_Key.Key_Left, _Key.Key_Right, _Key.Key_Up, _Key.Key_Down, _Key.Key_Home, _Key.Key_End)
-
-_HANDLE_PX = 20
-"""The width of a slider's handle in the style sheet."""
-
-
-class SettingSlider(QSlider):
-    """A slider whose handle jumps to the mouse. For “off” and “on”, it is a switch that each click toggles."""
-
-    def __init__(self, slider: Slider) -> None:
-        super().__init__(Qt.Orientation.Horizontal)
-        self._is_switch = slider.is_switch
-        self.setObjectName("setting")
-        self.setProperty("switch", slider.is_switch)
-        self.setRange(0, len(slider.values) - 1)
-        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
-        self.setCursor(Qt.CursorShape.PointingHandCursor)
-
-    @guarded(default=False)
-    def event(self, event: QEvent) -> bool:
-        """Keep the keys of a slider from the window's shortcuts."""
-        return keep_keys(event, _KEYS) or super().event(event)
-
-    @guarded
-    def mousePressEvent(self, event: QMouseEvent) -> None:
-        if self._is_switch and event.button() is Qt.MouseButton.LeftButton:
-            self.setValue(1 - self.value())
-        self.mouseMoveEvent(event)
-
-    @guarded
-    def mouseMoveEvent(self, event: QMouseEvent) -> None:
-        if event.buttons() & Qt.MouseButton.LeftButton and not self._is_switch:
-            x, span = round(event.position().x() - _HANDLE_PX / 2), self.width() - _HANDLE_PX
-            self.setValue(QStyle.sliderValueFromPosition(0, self.maximum(), x, span))
-
-    @guarded
-    def wheelEvent(self, event: QWheelEvent) -> None:
-        """Let the page scroll, and keep the value."""
-        event.ignore()
 
 
 class StudySliders(QWidget):
@@ -64,7 +20,10 @@ class StudySliders(QWidget):
     def __init__(self, controller: StudyController) -> None:
         super().__init__()
         self._controller = controller
-        self.sliders = [SettingSlider(slider) for slider in controller.study.sliders]
+        self.sliders = [
+            StepSlider(len(slider.values), is_switch=slider.is_switch)
+            for slider in controller.study.sliders
+        ]
         self.values = [text_label(bold=True, wraps=False) for _ in self.sliders]
         self.headline = text_label(scale=TASK_SCALE, bold=True)
         self.second_line = text_label(tone="muted", scale=READING_SCALE)

@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QComboBox
 
 from raftviz.core.session.selection import PickedLink, PickedServer
 from raftviz.core.session.session import RECORDING, Session
@@ -192,7 +192,7 @@ def test_playback_continues_and_the_response_time_is_shown(person, popover):
     person.window.controller.refresh()
     assert (
         str(round((record.time_us - record.before.operation.invoked_us) / 1000))
-        in popover.took.accessibleName()
+        in popover.took.text()
     )
 
 
@@ -288,3 +288,19 @@ def test_a_server_outside_the_cluster_can_become_a_learner(shared_window):
     person.window.controller.select(PickedServer(4))
     person.window.command_actions["learner"].trigger()
     assert performed(person) == [acts.SetLearners((4,))]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("size", "scale"), [((1366, 768), 1.0), ((1024, 700), 1.5)])
+def test_the_response_times_and_the_choices_are_not_cut_off(person, popover, size, scale):
+    person.window.looks.choose_text_scale(scale)
+    person.window.resize(*size)
+    person.window.controller.travel(lambda: person.session.advance_to(ms(1620)))
+    for _ in range(5):
+        QApplication.processEvents()
+    took = popover.took
+    assert took.text().count(" ms") == 3
+    assert took.height() >= took.heightForWidth(took.width())
+    for box in popover.findChildren(QComboBox):
+        assert box.width() >= box.sizeHint().width()
+    assert popover.form.visibleRegion().boundingRect().width() == popover.form.width()

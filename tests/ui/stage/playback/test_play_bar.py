@@ -1,5 +1,7 @@
 """The slider of the play bar, and the button of the drawer."""
 
+from itertools import cycle, pairwise
+
 import attrs
 import pytest
 from PySide6.QtCore import QPoint, QRectF, Qt
@@ -270,3 +272,27 @@ def test_a_label_avoids_the_handle_if_it_has_room(x: int, width: int, left: int)
 def test_the_handle_passes_behind_words() -> None:
     pieces = handle_pieces(QRectF(10, 0, 3, 30), [QRectF(0, 8, 40, 14)])
     assert pieces == [QRectF(10, 0, 3, 8), QRectF(10, 22, 3, 8)]
+
+
+@pytest.mark.slow
+def test_a_growing_run_moves_the_marks_only_when_the_slider_doubles(
+    person: Person, slider: TimeSlider
+) -> None:
+    start, distances = slider.x_of(0), []
+    for time_ms, action in zip(range(1500, 5500, 200), cycle((acts.Restart(1), acts.Crash(1)))):
+        person.session.advance_to(ms(time_ms))
+        person.window.controller.dispatch(action)
+        distances.append(slider.x_of(ms(600)) - start)
+    factors = [before / after for before, after in pairwise(distances) if before != after]
+    assert factors
+    assert factors == pytest.approx([2] * len(factors))
+
+
+@pytest.mark.slow
+def test_most_moves_on_the_whiteboard_leave_the_marks_in_place(shared_window: SharedWindow) -> None:
+    person, places = shared_window.open(board("elect S1")), set()
+    for _ in range(4):
+        for action in (acts.Crash(3), acts.Restart(3)):
+            person.window.controller.dispatch(action)
+            places.add(person.window.play_bar.slider.x_of(1))
+    assert len(places) <= 4

@@ -4,7 +4,9 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QToolButton
 
+from raftviz.core.sim.actions.types import SetOption
 from raftviz.ui.shell.palette.dialog import CommandPalette
+from tests.core.sim.whiteboards import COMMITTED, board
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 
@@ -24,6 +26,7 @@ def buttons(person: Person) -> list[QToolButton]:
 def test_each_button_has_room_for_its_text_in_a_small_window(person: Person, scale: float) -> None:
     person.window.looks.choose_text_scale(scale)
     person.window.resize(1024, 700)
+    person.press("!")  # Undo appears.
     for button in buttons(person):
         needed = button.fontMetrics().horizontalAdvance(button.text())
         assert 0 < needed < button.width(), button.text()
@@ -33,7 +36,9 @@ def test_each_button_has_room_for_its_text_in_a_small_window(person: Person, sca
 @pytest.mark.long
 def test_the_buttons_stay_where_they_are(person: Person) -> None:
     def places() -> list[tuple[QPoint, bool]]:
-        return [(b.mapTo(person.window, QPoint()), b.isVisible()) for b in buttons(person)]
+        undo = person.window.toolbar.button("undo")
+        others = (button for button in buttons(person) if button is not undo)
+        return [(b.mapTo(person.window, QPoint()), b.isVisible()) for b in others]
 
     before = places()
     for key in ("C", "M", "D", "!", "2", "K", "X", "X", "H", "Ctrl+9"):
@@ -81,3 +86,25 @@ def test_write_sends_a_command_at_once(person: Person) -> None:
     (write,) = (button for button in buttons(person) if button.text() == "Write")
     write.click()
     assert any(client.operation for client in person.state.clients.values())
+
+
+@pytest.mark.parametrize("is_whiteboard", [False, True])
+def test_undo_is_visible_from_an_action_until_it_is_undone(
+    shared_window: SharedWindow, *, is_whiteboard: bool
+) -> None:
+    person = shared_window.open(board(COMMITTED) if is_whiteboard else quiet_session())
+    undo = person.window.toolbar.button("undo")
+    assert not undo.isVisible()
+    person.press("!")
+    assert (undo.isVisible(), undo.text()) == (True, "Undo")
+    person.click_button("undo")
+    assert all(host.is_up for host in person.state.hosts.values())
+    assert not undo.isVisible()
+
+
+def test_the_whiteboard_button_says_why_it_cannot_switch(person: Person) -> None:
+    person.window.controller.dispatch(SetOption("pre_vote", True, None))
+    person.click_button("whiteboard")
+    assert not person.session.is_on_whiteboard
+    assert "Turn off PreVote" in person.status
+    assert "Turn off PreVote" in person.window.toolbar.button("whiteboard").toolTip()

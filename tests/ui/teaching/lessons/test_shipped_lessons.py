@@ -35,7 +35,8 @@ def release(person: Person, *, is_heartbeat: bool = False) -> None:
         and is_heartbeat is not bool(flight.message.entries)
     )
     person.window.controller.select(PickedMessage(held.id))
-    person.press("G")
+    person.window.context.arrangement.open("inspector")  # as after a click
+    person.click_offer("hold")
 
 
 @pytest.mark.long
