@@ -63,7 +63,8 @@
 
   /** A canvas on which symbols are placed. Each symbol is painted once into a small image. */
   class Board {
-    constructor(label) {
+    constructor(label, motions) {
+      this.motions = motions && new Motions(motions);
       this.canvas = element("canvas");
       this.canvas.setAttribute("role", "img");
       this.canvas.setAttribute("aria-label", label);
@@ -108,11 +109,16 @@
       return this.sprites.set(symbol, { image: context.canvas, left, top }).get(symbol);
     }
 
-    /** Place a symbol. `prefix` is the beginning of its description. */
-    put(symbol, x = 0, y = 0, prefix = "") {
-      if (!symbol) return;
+    stamp(symbol, x, y) {
       const { image, left, top } = this.sprites.get(symbol) ?? this.sprite(symbol);
       this.context.drawImage(image, Math.round(x * this.scale) + left, Math.round(y * this.scale) + top);
+    }
+
+    /** Place a symbol. `prefix` is the beginning of its description. With an `id`, it takes part in motions. */
+    put(symbol, x = 0, y = 0, prefix = "", id = "") {
+      if (!symbol) return;
+      if (!(id && this.motions.hidden.has(id))) this.stamp(symbol, x, y);
+      if (id) this.motions.paint(this, id, symbol, x, y);
       if (data.symbols[symbol][4]) this.named.push([symbol, x, y, prefix]);
     }
 
@@ -210,11 +216,11 @@
 
   class Pane {
     constructor(pane) {
-      Object.assign(this, pane, { count: 0, held: 0, worded: 0, told: 0, settled: 0, scroll: null });
+      Object.assign(this, pane, { count: 0, held: 0, worded: 0, told: 0, scroll: null });
       let sum = 0;
       [this.times, this.levels] = pane.events;
       this.times = this.times.map((step) => (sum += step));
-      this.boards = { diagram: new Board("Cluster"), logs: new Board("Logs"), timeline: new Board("Timeline") };
+      this.boards = { diagram: new Board("Cluster", this.diagram.motions), logs: new Board("Logs", this.logs.motions), timeline: new Board("Timeline") };
       const { diagram, logs, timeline } = this.boards;
       const title = (text) => element("h2", this.name ? `${text}: ${this.name}` : text);
       this.sentence = element("span.sentence");
@@ -313,7 +319,7 @@
       }
       const panels = valueAt(this.panels, count);
       if (panels !== this.shown.panels) showPanels(this.panelArea, (this.shown.panels = panels));
-      this.settle(now);
+      this.followMotions(now);
       this.chooseSentence(now);
       // On the whiteboard, each message has its sentence, and the last one tells the result of the move.
       if (valueAt(this.logs.whiteboard, count)) this.held = count;
@@ -323,28 +329,27 @@
       const cursor = this.chart && this.chart.left + (this.chart.wide * time) / (slide.duration || 1);
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
-      if ((isBlank || isDue(0)) && this.changes("logs", count, this.scroll, this.worded, !this.restingCaption, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
-      if (isStill() && !this.isMoving) this.settled = count;
+      const movedAt = this.boards.logs.motions.running.length && now;
+      if ((isBlank || movedAt || isDue(0)) && this.changes("logs", movedAt, count, this.scroll, this.worded, !this.restingCaption, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
       if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.restingCaption, stage(), playing || time)) this.showTexts();
       if (isDue(2)) write(this.age, ageText(this.toldAge));
     }
 
-    /** While the time stands still, let the motions come to rest. `Stage` in raftviz/ui/stage/widget.py does the same. */
-    settle(now) {
-      this.settled = time < this.lastTime ? 0 : Math.min(this.settled, this.count);
-      if (this.changes("moment", this.count, time, isStill())) this.stillSince = now;
-      Object.assign(this, { lastTime: time, isMoving: false, rest: isStill() ? (now - this.stillSince) / data.rest : 0 });
-      if (this.rest >= 1 || stillness.matches) this.settled = this.count;
-    }
-
-    /** Return the part of its way that a motion still has to go, as `MotionClock.remaining` in raftviz does. */
-    remaining(start) {
-      if (!start || start[0] <= this.settled) return 0;
-      const part = clamp((time - start[1]) / this.motion + this.rest, 0, 1);
-      this.isMoving ||= part < 1;
-      return 1 - part * part * (3 - 2 * part);
+    /** Start the motions of the events just passed, or end them all. `MotionDirector` in raftviz does the same. */
+    followMotions(now) {
+      const [{ count, lastCount = count, lastTime }, { diagram, logs }] = [this, this.boards];
+      const isJump = (hasJumped && !playing && count !== lastCount) || time < lastTime || count < lastCount;
+      const isFast = playing && +$("speed").value >= data.motion.tooFast;
+      this.realTime = isJump || isFast || stillness.matches || isDeciding() ? null : now;
+      for (const { motions } of [diagram, logs]) {
+        if (this.realTime === null || this.scroll !== null) motions.stop();
+        else motions.start(lastCount, count, now);
+        motions.advance(now);
+      }
+      const isMoving = diagram.motions.running.length + logs.motions.running.length > 0;
+      Object.assign(this, { lastCount: count, lastTime: time, isMoving });
     }
 
     /** If the author shows a message diagram here, let it cover the ring and the logs. */
@@ -359,17 +364,16 @@
 
     showDiagram() {
       const [board, { diagram, count }] = [this.boards.diagram, this];
-      const [[floor, ...ground], clients, servers, [start, ...glides]] = [diagram.ground, diagram.clients, diagram.servers, diagram.glides].map((track) => diagram.lists[valueAt(track, count)]);
-      const [[actors], glide] = [this.subject, this.remaining(start)];
-      const offsets = glides.map(([from, aside]) => from.map((away, i) => away + 4 * (1 - glide) * aside[i]));
-      const moved = ([symbol, x, y, ...rest], [dx, dy] = [0, 0], part = glide) => [symbol, x + dx * part, y + dy * part, ...rest];
+      const [[floor, ...ground], clients, servers] = [diagram.ground, diagram.clients, diagram.servers].map((track) => diagram.lists[valueAt(track, count)]);
+      const { motions } = board;
+      const [hasTrimmings, opacity] = [!motions.hidden.has("trimmings 0 0"), motions.actors.get("ground 0 0")?.[0][1].opacity ?? 1];
+      const actors = hasTrimmings ? this.subject[0] : [];
       const { lanes, dots, tokens } = this.messages();
       board.clear();
       board.put(...floor);
-      board.context.globalAlpha = (1 - glide) ** 3;
       const groups = this.restingCaption ? this.restingCaption.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) {
-        board.context.globalAlpha = (1 - glide) ** 3 * (groups && diagram.idleLinks.includes(spot[0]) ? diagram.underMajority : 1);
+        board.context.globalAlpha = opacity * (groups && diagram.idleLinks.includes(spot[0]) ? diagram.underMajority : 1);
         board.put(...spot);
       }
       for (const { line, pen } of lanes) board.stroke(line, pen);
@@ -378,18 +382,20 @@
       const losses = (!this.restingCaption && diagram.waveLosses[this.worded]) || [this.told];
       for (const spot of [...losses.map((lost) => diagram.losses[lost]), this.restingCaption?.fields]) if (spot) board.put(...spot);
       board.context.globalAlpha = 1;
-      for (const [id, client, outline] of clients) board.put(...client), actors.includes(id) && board.put(...outline);
+      for (const [id, disc] of servers) motions.paint(board, `halo 0 ${id}`, ...disc);
+      for (const [id, client, outline] of clients) board.put(...client, "", `client 0 ${id}`), actors.includes(id) && board.put(...outline);
       servers.forEach(([id, disc, outline, timer, crown], i) => {
         const [since, duration] = valueAt(diagram.timers[i], count) ?? [];
-        if (actors.includes(id)) board.put(...moved(outline, offsets[i]));
-        board.put(...moved(disc, offsets[i]));
-        if (duration) board.putTimer(moved(timer, offsets[i]), clamp(1 - (time - since) / duration, 0, 1));
-        if (crown) board.put(...moved(moved(crown[0], offsets[i]), crown[2], this.remaining(crown[1])));
+        if (actors.includes(id)) board.put(...outline);
+        board.put(...disc, "", `server 0 ${id}`);
+        if (duration && hasTrimmings) board.putTimer(timer, clamp(1 - (time - since) / duration, 0, 1));
+        if (crown) board.put(...crown, "", `crown 0 ${id}`);
       });
       for (const dot of dots) board.putMessage(dot);
       for (const token of tokens) board.nose(token);
       for (const token of tokens) board.putMessage(token);
-      if (!glide) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
+      if (hasTrimmings) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
+      motions.paint(board, "top 0 0", 0, 0, 0);
     }
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */
@@ -426,8 +432,9 @@
       const events = [this.told, ...((this.faintMessages && waveEvents[this.worded]) || [])];
       const named = new Set(this.restingCaption?.named?.map((row) => messages[row]));
       const [before, sizes, shrunk] = [this.tokenSizes, new Map(), new Map()];
-      const passed = Math.abs(time - before?.time) / this.motion + Math.max(0, this.rest - before?.rest);
-      const step = !before || this.rest >= 1 || stillness.matches ? 1 : 2 * passed;
+      const isAtOnce = !before || this.realTime === null || before.realTime === null;
+      const step = isAtOnce ? 1 : before.isChanging ? (this.realTime - before.realTime) / data.motion.shrink : 0;
+      let isChanging = false;
       for (const message of tokens.filter((token) => token.length > 8)) {
         const isKept = named.has(message) || message.slice(8).some((ago) => events.includes(message[0] - ago));
         // A message gets a new row with each new course, but keeps its look and its start.
@@ -435,9 +442,10 @@
         const last = before?.sizes.get(key) ?? goal;
         const share = clamp(goal, last - step, last + step);
         sizes.set(key, share), shrunk.set(message, share);
-        this.isMoving ||= share !== goal;
+        isChanging ||= share !== goal;
       }
-      this.tokenSizes = { time, rest: this.rest, sizes };
+      this.tokenSizes = { realTime: this.realTime, isChanging, sizes };
+      this.isMoving ||= isChanging;
       return shrunk;
     }
 
@@ -453,19 +461,19 @@
     showLogs() {
       const [board, { lists, rows, grid, ...logs }] = [this.boards.logs, this.showsPausedLogs ? this.pausedLogs : this.logs];
       const now = (track) => valueAt(track, this.count);
-      const layer = (track, name, top = 0) => {
-        for (const [symbol, x, y, index] of lists[now(track)]) board.put(symbol, x, top + y, index ? `${name}, entry ${index}: ` : "");
+      const layer = (track, name, top = 0, server = 0) => {
+        for (const [symbol, x, y, index, id] of lists[now(track)]) board.put(symbol, x, top + y, index ? `${name}, entry ${index}: ` : "", id && `${id} ${server}`);
       };
       board.clear();
-      for (const [server, y] of now(logs.places)) layer(rows[server].head, "", y);
+      for (const [server, y] of now(logs.places)) layer(rows[server].head, "", y, server);
       if (this.scroll === null) {
         const [[actors, first, last, places = []], [, ...columns]] = [this.subject, lists[now(logs.views)]];
         for (const track of logs.around) layer(track);
         for (const [server, y] of now(logs.places)) {
           const tiles = lists[now(rows[server].body)].map((spot) => spot[3]);
           const isNamed = (index) => (actors.includes(server) && first <= index && index <= last) || places.some((place) => place[0] === server && place[1] === index);
-          for (const track of [rows[server].body, rows[server].side]) layer(track, rows[server].name, y);
-          for (const [index, x, outline] of columns) if (isNamed(index) && tiles.includes(index)) board.put(outline, x, y - grid[3]);
+          for (const track of [rows[server].body, rows[server].side]) layer(track, rows[server].name, y, server);
+          for (const [index, x, outline] of columns) if (isNamed(index) && tiles.includes(index)) board.put(outline, x, y - grid[3], "", `outline ${index} ${server}`);
         }
       } else this.showScrolledLogs(now(logs.places));
       const outlined = this.faintMessages ? this.subject[0] : [];
@@ -635,6 +643,8 @@
   /** Whether a step button has led here. It goes past a disk write, so the sentence tells the cause of the write. */
   let hasPassedEvents = false;
   let isAtRest = false;
+  /** Whether the reader has come here without playing or stepping. Then nothing moves. */
+  let hasJumped = false;
   /** During an auto-pause at an important wave, the real time at which playback goes on. Otherwise 0. */
   let holdUntil = 0;
   const isStill = () => !playing || holdUntil > 0;
@@ -928,7 +938,7 @@
   function go(at, pane, count, isEvent = false) {
     playing = false;
     moveTo(at, pane, count);
-    [isOnEvent, hasPassedEvents] = [isEvent, false];
+    [isOnEvent, hasPassedEvents, hasJumped] = [isEvent, false, true];
     show();
   }
 
@@ -1023,6 +1033,7 @@
   function show() {
     const now = performance.now();
     for (const pane of panes) pane.show(now);
+    hasJumped = false;
     if (slide.lesson) showColumn();
     cancelAnimationFrame(restRequest);
     if (!playing && panes.some((pane) => pane.isMoving)) restRequest = requestAnimationFrame(show);

@@ -231,7 +231,7 @@ def _show(window: MainWindow) -> None:
 
         return editor_of(window.context)
 
-    window.stage.rests_slowly = True
+    window.stage.motion.source = window.context.controller
     window.show()
     autosave = AutosaveController(
         window.context, window.filing, window.opener, data_folder() / "copies"

@@ -109,7 +109,7 @@ memory.
 
 
 def motion_us(settings: Settings) -> float:
-    """Return the simulated duration of a motion on the stage. *Auto* speed plays it in one second."""
+    """Return the simulated time after a notable event that *Auto* speed plays in one second."""
     return settings.heartbeat_us / HEARTBEAT_S / NOTABLE_SLOWDOWN * NOTABLE_S[1]
 
 

@@ -69,6 +69,8 @@ class HistoryCursor(BranchSimulator):
         """
         self.has_passed_events = False
         """Whether the last step could go past a disk write, so that the sentence tells its cause."""
+        self.jumps = 0
+        """How often the cursor was put somewhere, instead of playing or stepping there."""
         self._rests_at: Cursor | None = None
         self._time_us = 0.0
         self._milestones = Milestones(history, checker)
@@ -364,10 +366,12 @@ class HistoryCursor(BranchSimulator):
         time_us = min(max(self.branch.begins_us, time_us), self.end_of(self.branch))
         self._time_us = float(time_us)
         self.count = self.branch.count_at(self._time_us)
+        self.jumps += 1
 
     def seek_event(self, number: int) -> None:
         """Move to the position after the event with the index ``number``."""
         self._go_to_count(min(max(0, number + 1), len(self.branch)))
+        self.jumps += 1
 
     def go_to_start(self) -> None:
         """Move to the start of the branch. If it begins on the whiteboard, this is after the switch."""
@@ -392,6 +396,7 @@ class HistoryCursor(BranchSimulator):
         """
         self.branch = self.visible_branch(cursor.branch)
         self.count, self._time_us = cursor.count, cursor.time_us
+        self.jumps += 1
 
     def leave_hidden_branch(self) -> None:
         """If the branch was deleted, show the most similar visible branch instead."""

@@ -226,7 +226,7 @@ class Session(HistoryCursor):
 
     @property
     def is_time_moving(self) -> bool:
-        """Whether playback advances the simulated time now. Otherwise, motions on the stage come to rest."""
+        """Whether playback advances the simulated time now."""
         return self.playback.playing and not self.is_auto_paused
 
     @property

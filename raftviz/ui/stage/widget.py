@@ -6,13 +6,12 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 import attrs
-from PySide6.QtCore import QPointF, QRectF, QSignalBlocker, QSize, QVariantAnimation, Signal
+from PySide6.QtCore import QPointF, QRectF, QSignalBlocker, QSize, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import Picked, PickedEntry, server_of
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.history import Moment
@@ -24,7 +23,6 @@ from raftviz.ui.stage.curtain import Curtain
 from raftviz.ui.stage.layout import StageLayout, stage_layout
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.motion import AT_REST, REST_MS, MotionClock
 from raftviz.ui.stage.model.state import (
     StageState,
     placed_in,
@@ -32,6 +30,7 @@ from raftviz.ui.stage.model.state import (
     stage_state,
     without_bug_badge,
 )
+from raftviz.ui.stage.motion.director import MotionDirector
 from raftviz.ui.stage.reserved_room import ReservedRoom
 from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.stage.ring.widget import ClusterCanvas
@@ -47,8 +46,6 @@ class Stage(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.rests_slowly = False
-        """Whether the motions of a paused stage come to rest in real time. Otherwise they end at once."""
         self.logs_share: float | None = None
         """A fixed part of the width for the logs, instead of the usual division."""
         self._text_scale = self._zoom = 1.0
@@ -58,7 +55,7 @@ class Stage(QWidget):
         self._subject = NO_SUBJECT
         self._violations: tuple[Violation, ...] = ()
         self._next_violations: tuple[Violation, ...] = ()
-        self._is_playing = self._has_reduced_motion = False
+        self._is_playing = False
         self._has_bug_badge = self._has_empty_logs = True
         self._is_quiet = self._has_short_logs = self.is_pointing = False
         self._slide_zoom: float | None = None
@@ -69,16 +66,11 @@ class Stage(QWidget):
         self._frame: StageFrame | None = None
         self._beside_ring = lru_cache(maxsize=1)(beside_ring)
         self._open_batches = 0
-        self._settled = 0
-        """The number of events whose motions have ended."""
-        self._decided: Moment | None = None
-        """The moment of the last decision. When the whole cluster appears, earlier motions have ended."""
-        self._rest = QVariantAnimation(self, startValue=0.0, endValue=1.0, duration=REST_MS)
-        self._rest.valueChanged.connect(self._continue_motions)
-        self._rest.finished.connect(self._settle)
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
+        players = self.canvas.motions, self.logs.motions
+        self.motion = MotionDirector(self, players, self._show_frame)
         self.curtain = Curtain(self)
         self.canvas.pointer.card_at = self._card_at
         self.canvas.planner.move_bar_to(self)
@@ -100,27 +92,8 @@ class Stage(QWidget):
     def show_moment(self, moment: Moment, subject: SentenceSubject | None = None) -> None:
         """Show the cluster at this moment, perhaps with a new subject. If only the time has changed, this is fast."""
         self._subject = subject or self._subject
-        before, self._moment = self._moment, moment
-        self._violations = self._next_violations
-        if before == moment:
-            self._show_frame()
-            return
-        if before is None or before.history is not moment.history:
-            self._settled = moment.count
-        elif moment.time_us < before.time_us:
-            self._settled = 0
-        elif moment.count < before.count or moment.branch is not before.branch:
-            self._settled = min(
-                self._settled, moment.count, moment.branch.shared_with(before.branch)
-            )
-        decided = self._decided = moment if moment.secrecy.hides_cluster else self._decided
-        if decided and decided.history is not moment.history:
-            self._decided = None
-        elif decided and decided.count <= min(
-            moment.count, moment.branch.shared_with(decided.branch)
-        ):
-            self._settled = max(self._settled, decided.count)
-        self._follow_playback()
+        self._moment, self._violations = moment, self._next_violations
+        self._show_frame()
 
     @contextmanager
     def batch(self) -> Iterator[None]:
@@ -137,14 +110,14 @@ class Stage(QWidget):
 
     def begin_scene(self) -> None:
         """Show that the picture does not follow from the previous one."""
-        if self.rests_slowly and not self._has_reduced_motion:
+        if self.motion.is_enabled:
             self.curtain.open(self._theme.surface)
 
     def set_playing(self, *, playing: bool) -> None:
-        """Set whether time passes. If it stands still, the motions come to rest."""
+        """Set whether time passes. Motions run in real time, so they end during a pause, too."""
         if playing != self._is_playing:
             self._is_playing = playing
-            self._follow_playback()
+            self._show_frame()
 
     def set_subject(self, subject: SentenceSubject) -> None:
         """Highlight what the sentence below the stage is about."""
@@ -158,24 +131,6 @@ class Stage(QWidget):
             self._is_quiet, self._state = quiet, None
             self.canvas.planner.bar.instruction.setHidden(quiet)
             self._show_frame()
-
-    def _follow_playback(self) -> None:
-        self._rest.stop()
-        if self._is_playing or self._moment is None or self._settled == self._moment.count:
-            self._show_frame()
-        elif self.rests_slowly and not self._has_reduced_motion:
-            self._rest.start()
-            self._show_frame()
-        else:
-            self._settle()
-
-    def _continue_motions(self) -> None:
-        if (picture := self.canvas.picture) and picture.has_motion:
-            self._show_frame()
-
-    def _settle(self) -> None:
-        self._settled = self._moment.count if self._moment else 0
-        self._show_frame()
 
     def _show_frame(self, *, is_resized: bool = False) -> None:
         moment = self._moment
@@ -195,13 +150,12 @@ class Stage(QWidget):
                 state = placed_in(state, self._slide.ring)
             self._state, self._state_of = state, of
             self._show_diagram()
-        clock = AT_REST
-        if not self._has_reduced_motion and not moment.secrecy.hides_cluster:
-            is_resting = self._rest.state() is QVariantAnimation.State.Running
-            rest = self._rest.currentTime() / REST_MS if is_resting else 0.0
-            clock = MotionClock(moment.time_us, motion_us(history.settings), self._settled, rest)
+        was_busy = self.logs.motions.is_busy
+        self.motion.follow(self._state)
         subject = self._subject.unmarked() if self._is_quiet else self._subject.shown_at(moment)
-        frame = StageFrame(self._state, moment.time_us, subject, clock, not self._is_playing)
+        frame = StageFrame(
+            self._state, moment.time_us, subject, self.motion.now_ms, not self._is_playing
+        )
         before, self._frame = self._frame, frame
         hid_cards = before is not None and before.state.moment.secrecy.hides_cards
         can_change = (
@@ -213,11 +167,20 @@ class Stage(QWidget):
                 self._place_parts()
         self.canvas.show_frame(frame)
         self._show_cards()
+        if was_busy or self.logs.motions.is_busy:
+            self.logs.viewport().update()
+        if self.motion.is_busy or self._has_changing_tokens():
+            self.motion.ask_for_frame(is_playing=self._is_playing)
+
+    def _has_changing_tokens(self) -> bool:
+        """Return whether a token still has to shrink or grow although time stands still."""
+        picture = None if self._is_playing or self.motion.now_ms is None else self.canvas.picture
+        return picture is not None and picture.has_changing_tokens
 
     def is_calm(self) -> bool:
         """Return whether the ring is visible, and only heartbeats and timers move on it."""
         picture = self.canvas.picture if self.canvas.isVisible() else None
-        return picture is not None and picture.is_calm
+        return picture is not None and picture.is_calm and not self.motion.is_busy
 
     def set_pointing(self, *, pointing: bool) -> None:
         """Set whether a teacher chooses what to act on. Then no diagram covers the servers."""
@@ -258,7 +221,7 @@ class Stage(QWidget):
             state = self._beside_ring(
                 frame.state, self.canvas.diagram_size, self._text_scale * self._zoom
             )
-            self.logs.reserve.is_smooth = self.rests_slowly and not self._has_reduced_motion
+            self.logs.reserve.is_smooth = self.motion.is_enabled
             self.logs.show_frame(
                 frame if state is frame.state else attrs.evolve(frame, state=state)
             )
@@ -347,9 +310,9 @@ class Stage(QWidget):
             self.diagram.set_theme(theme)
 
     def set_reduced_motion(self, *, reduced: bool) -> None:
-        """Set whether messages, timers and entries move in steps instead of smoothly."""
+        """Set whether messages and timers move in steps, and nothing else moves at all."""
         self.canvas.set_reduced_motion(reduced=reduced)
-        self._has_reduced_motion = reduced
+        self.motion.is_reduced = reduced
         self._show_frame()
 
     def set_text_scale(self, scale: float) -> None:

@@ -1,6 +1,6 @@
 """The symbols that the ring, the cards, the diagrams and the home page share.
 
-They are a server's body, the crown, the padlock, the ticket and the figure of a client.
+They are a server's body, the crown, the tick and the cross, the padlock, the ticket and the figure of a client.
 """
 
 from typing import Literal
@@ -14,6 +14,7 @@ from raftviz.ui.base.theme.primitives import (
     Typeface,
     circle,
     polygon,
+    polylines,
     round_stroke,
     rounded,
 )
@@ -77,13 +78,27 @@ def dark_bar(text: str, box: Box, size: float, theme: Theme, typeface: Typeface)
     yield typeface.in_box(text, box, size, theme.surface, bold=True)
 
 
+def tick(size: float, at: Point) -> Contour:
+    """Return the contour of a check mark. It is 1.15 times as wide as ``size``."""
+    return polylines(((-0.55, 0.05), (-0.12, 0.48), (0.6, -0.42)), size=size, at=at)
+
+
+def cross(size: float, at: Point) -> Contour:
+    """Return the contour of a cross. ``size`` is half its width."""
+    return polylines(((-1, -1), (1, 1)), ((1, -1), (-1, 1)), size=size, at=at)
+
+
+class Shackle(Figure, frozen=True, gc=False):
+    """The bow of a padlock, which shuts when its entry is committed."""
+
+
 def padlock(at: Point, height: float, color: str) -> Drawing:
     """Draw the sign of an entry that is known as committed. Its edges lie on whole pixels, so that it is sharp."""
     x, y = round(at[0]), round(at[1])
     half, bow = round(0.42 * height), 0.25 * height
     top = Box.around(x, y - 0.22 * height, bow, bow)
     shackle = ("move", x + bow, y), ("arc", *top, 0, 180), ("line", x - bow, y)
-    yield Figure(shackle, round_stroke(color, max(1.1, 0.13 * height)))
+    yield Shackle(shackle, round_stroke(color, max(1.1, 0.13 * height)))
     body = Box(x - half, y - 1, 2 * half, round(0.62 * height))
     yield Figure(rounded(body, 0.12 * height), fill=color)
 

@@ -30,7 +30,9 @@ from raftviz.ui.base.theme.primitives import (
     Point,
     Stroke,
 )
+from raftviz.ui.base.theme.shape import Placed
 from raftviz.ui.base.theme.text_wrap import line_parts
+from raftviz.ui.base.theme.theme import Theme
 
 _STEPS: Mapping[str, Callable[..., None]] = {
     "move": QPainterPath.moveTo,
@@ -66,6 +68,15 @@ def paint_primitives(painter: QPainter, drawing: Drawing) -> None:
             painter.setFont(_font(primitive.family, primitive.size, bold=primitive.bold))
             painter.setPen(QColor(primitive.color))
             painter.drawText(QPointF(primitive.x, primitive.y), primitive.text)
+
+
+def paint_placed(p: QPainter, placed: Placed, theme: Theme, family: str) -> None:
+    """Paint a shape at its position."""
+    shape, x, y = placed
+    p.save()
+    p.translate(x - shape.center[0], y - shape.center[1])
+    paint_primitives(p, shape.draw(theme, QtTypeface(family)))
+    p.restore()
 
 
 @lru_cache(maxsize=512)

@@ -33,7 +33,12 @@ class PixmapCache:
 
         If there is no such image yet, create it with the function ``paint``.
         """
-        ratio = painter.device().devicePixelRatio()
+        painter.drawPixmap(*self.stamp(painter.device().devicePixelRatio(), box, key, paint))
+
+    def stamp(
+        self, ratio: float, box: QRectF, key: Hashable, paint: Callable[[QPainter, QRectF], None]
+    ) -> tuple[QPointF, QPixmap]:
+        """Return the image that ``paint`` would draw, and its position."""
         size = (round(box.width() * ratio), round(box.height() * ratio))
         kept = self._pixmaps.get((key, size, ratio))
         if kept is None:
@@ -41,7 +46,7 @@ class PixmapCache:
                 self._pixmaps.clear()
             kept = self._pixmaps[key, size, ratio] = _painted(size, ratio, paint)
         left, top = round((box.x() - _EDGE) * ratio), round((box.y() - _EDGE) * ratio)
-        painter.drawPixmap(QPointF(left / ratio, top / ratio), kept)
+        return QPointF(left / ratio, top / ratio), kept
 
 
 class NoCache(PixmapCache):

@@ -181,7 +181,7 @@ class CompareController(QObject):
         view.why_wanted.connect(self._explain)
         for pane in view.panes.values():
             self._connect_views(pane)
-            pane.stage.rests_slowly = self._context.get(Stage).rests_slowly
+            pane.stage.motion.source = self._context.get(Stage).motion.source
             pane.stage.set_text_scale(self._text_scale)
             pane.stage.set_reduced_motion(reduced=self._context.preferences.reduced_motion)
         view.set_theme(self._theme)

@@ -5,6 +5,7 @@ wrote ends in an ellipsis.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
@@ -129,46 +130,72 @@ def _rooms(
         yield at, text, Box(box.x + x, top + line * high, box.w - x + 1, high)
 
 
+class Chip(NamedTuple):
+    """A value of a state machine, with its two lines and its place."""
+
+    value: ValueChip
+    title: str
+    text: str
+    box: Box
+
+
 def draw_machine(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw the newest values that fit. An ellipsis stands for the others."""
-    machine, size = look.machine, look.size
+    """Draw the newest values that fit."""
+    yield from draw_omission(look, box, theme, typeface)
+    for chip in machine_chips(look, box, typeface):
+        yield from draw_chip(chip, look.size, theme, typeface)
+
+
+def draw_omission(look: MachineLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw what stands for the values that a state machine doesn't show."""
+    machine, size, chips = look.machine, look.size, machine_chips(look, box, typeface)
+    dots, room = _dots_and_room(look, box, typeface)
     if machine.is_unknown:
         yield typeface.in_box("unknown", box, size, theme.muted)
-    if not machine.values:
-        return
-    dots = box._replace(w=typeface.width("…", size) + 0.5)
-    room = box._replace(x=box.x + dots.w, w=box.w - dots.w)
-    is_high = box.h >= _SEAT_HEIGHT * size and any(value.seat for value in machine.values)
-    chips = _chips(look, room, typeface, is_high=is_high)
-    if is_high and len(chips) < sum(value.is_named for value in machine.values):
-        low = _chips(look, room, typeface, is_high=False)
-        chips = max(chips, low, key=len)
-    if not chips:  # A lagging server has none of the seats that the other cards show.
+    elif (
+        machine.values and not chips
+    ):  # A lagging server has none of the seats that the other cards show.
         yield typeface.in_box(f"{machine.count} sold", room, size, theme.muted, align=-1)
-    elif len(chips) < machine.count:
-        first = chips[0][2]
+    elif chips and len(chips) < machine.count:
+        first = chips[0].box
         yield typeface.in_box("…", dots._replace(y=first.y, h=first.h), size, theme.muted, align=-1)
-    for value, (title, text), chip in chips:
-        # With a border, a value would look like an entry that is not known as committed.
-        stroke, fill, ink = None, blend(theme.surface, theme.muted, 0.2 * theme.dark), theme.text
-        if value.is_harmed:
-            stroke, fill, ink = Stroke(theme.broken, 2 * theme.stroke), theme.surface, theme.broken
-        yield Figure(rounded(chip.grown(0, -1), min(chip.h / 3, 0.7 * size)), stroke, fill)
-        line, half = chip.grown(-2, 0), min(0.68 * size, 0.22 * chip.h) * bool(title)
-        if title:
-            yield typeface.in_box(title, line.moved(0, -half), size, theme.muted)
-        yield typeface.in_box(text, line.moved(0, half), size, ink, bold=True)
 
 
-def _chips(
-    look: MachineLook, box: Box, typeface: Typeface, *, is_high: bool
-) -> list[tuple[ValueChip, tuple[str, str], Box]]:
-    """Return the values that fit into a box, each with its two lines and its place."""
+def draw_chip(chip: Chip, size: int, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw one value. With a border, it would look like an entry that is not known as committed."""
+    value, title, text, box = chip
+    stroke, fill, ink = None, blend(theme.surface, theme.muted, 0.2 * theme.dark), theme.text
+    if value.is_harmed:
+        stroke, fill, ink = Stroke(theme.broken, 2 * theme.stroke), theme.surface, theme.broken
+    yield Figure(rounded(box.grown(0, -1), min(box.h / 3, 0.7 * size)), stroke, fill)
+    line, half = box.grown(-2, 0), min(0.68 * size, 0.22 * box.h) * bool(title)
+    if title:
+        yield typeface.in_box(title, line.moved(0, -half), size, theme.muted)
+    yield typeface.in_box(text, line.moved(0, half), size, ink, bold=True)
+
+
+def _dots_and_room(look: MachineLook, box: Box, typeface: Typeface) -> tuple[Box, Box]:
+    dots = box._replace(w=typeface.width("…", look.size) + 0.5)
+    return dots, box._replace(x=box.x + dots.w, w=box.w - dots.w)
+
+
+def machine_chips(look: MachineLook, box: Box, typeface: Typeface) -> Sequence[Chip]:
+    """Return the newest values that fit into a state machine."""
+    values, (_, room) = look.machine.values, _dots_and_room(look, box, typeface)
+    is_high = box.h >= _SEAT_HEIGHT * look.size and any(value.seat for value in values)
+    chips = _chips(look, room, typeface, is_high=is_high)
+    if is_high and len(chips) < sum(value.is_named for value in values):
+        return max(chips, _chips(look, room, typeface, is_high=False), key=len)
+    return chips
+
+
+def _chips(look: MachineLook, box: Box, typeface: Typeface, *, is_high: bool) -> list[Chip]:
+    """Return the values that fit into a box, in one row of high chips or in several rows of low ones."""
     size, values = look.size, [*look.machine.values]
     if look.ahead:
         others = _chips(MachineLook(look.ahead, size), box, typeface, is_high=is_high)
         # An older seat below the newest one would look like a disagreement.
-        seats = {value.seat for value, _, _ in others}
+        seats = {chip.value.seat for chip in others}
         values = [
             value for value in values if value.seat in seats or value.is_named or value.is_harmed
         ]
@@ -186,9 +213,9 @@ def _chips(
             wide = min(wide + 0.5 * size, box.w)
             if x + wide > box.w:
                 x, row = 0, row + 1
-            chips.append((value, (title, text), Box(box.x + x, box.y + row * high, wide, high)))
+            chips.append(Chip(value, title, text, Box(box.x + x, box.y + row * high, wide, high)))
             x += wide + _CHIP_GAP * size
         if row < rows:
             down = (box.h - rows * high) / 2
-            return [(value, lines, place.moved(0, down)) for value, lines, place in chips]
+            return [chip._replace(box=chip.box.moved(0, down)) for chip in chips]
         values.remove(min(values, key=lambda value: value.is_named))

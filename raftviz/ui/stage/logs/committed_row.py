@@ -14,6 +14,7 @@ from raftviz.ui.stage.logs.grid import MARGIN, LogGrid
 from raftviz.ui.stage.logs.pieces import BandLook, CommittedLook, FoldLook, Piece, TextLook
 from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.tile_marks import TileMarks
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 
 def committed_pieces(
@@ -52,9 +53,9 @@ def _tiles(
 ) -> Iterator[Piece]:
     """Yield the tiles of an index. Rivals share its place in equal parts."""
     size, entries = grid.shape.small, committed.entries_at(index)
-    count = len(entries)
+    count, name = len(entries), PieceId("committed", index)
     if not count:
-        yield Piece(CommittedLook(index, 0, "?", size), box)
+        yield Piece(CommittedLook(index, 0, "?", size), box, id=name)
     for rank, entry in enumerate(entries):
         place, term = box, short_terms(f"t{entry.term}") if marks.has_terms and entry.term else ""
         if count > 1:
@@ -79,7 +80,7 @@ def _tiles(
             lists=tuple(map(for_display, change.lines)) if change else (),
             is_joint=bool(change and change.is_joint),
         )
-        yield Piece(look, place)
+        yield Piece(look, place, id=name)
 
 
 def _command(entry: Entry) -> str:

@@ -62,6 +62,12 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     yield typeface.in_box(stored, lower, size, ink, align=-1)
 
 
+def draw_symbol(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw only the symbol."""
+    radius, has_name = _radius(look, box, typeface)
+    return _symbol(look, box, radius, theme, typeface, has_name=has_name)
+
+
 def _radius(look: HeadLook, box: Box, typeface: Typeface) -> tuple[float, bool]:
     """Return the radius of the symbol, and whether the name stands in it. Neither depends on the role."""
     name, size = look.longest_name or look.head.name, look.size

@@ -19,6 +19,7 @@ from raftviz.ui.stage.logs.row_pieces import fitting
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.heads import HIDDEN_COMMITS
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _TOLD = "clients were told", "results"
 
@@ -63,9 +64,10 @@ def index_pieces(
         texts = (
             (f"#{first}–{last}", "") if is_fold else (f"#{text}", text, f"…{text[-3:]}", text[-2:])
         )
-        yield Piece(TextLook(fitting(texts, size, wide - 3), size), line._replace(x=x, w=wide))
-    if machine_title and (box := grid.machine):
-        yield Piece(TextLook(machine_title, size), line._replace(x=box.x, w=box.w))
+        look, box = TextLook(fitting(texts, size, wide - 3), size), line._replace(x=x, w=wide)
+        yield Piece(look, box, id=None if is_fold else PieceId("index", first))
+    if machine_title and (machine := grid.machine):
+        yield Piece(TextLook(machine_title, size), line._replace(x=machine.x, w=machine.w))
 
 
 def heading_parts(table: LogsTable, grid: LogGrid) -> tuple[ScenePart, ...]:
@@ -147,7 +149,8 @@ def receipt_pieces(
                 needed = round(text_width(fitting(receipt.labels, size, most - 6), size)) + 8
                 box = box._replace(w=max(box.w, min(needed, most)))
             text = fitting(receipt.labels, size, box.w - 6)
-            placed.append(Piece(_receipt_look(receipt, text, size), box))
+            name = PieceId("receipt", receipt.entry.index) if receipt.entry else None
+            placed.append(Piece(_receipt_look(receipt, text, size), box, id=name))
         elif box and receipt is kept[-1] and receipt.entry and box.x > placed[0].box.x:
             text = f"#{receipt.entry.index} {receipt.labels[0]}"
             start = max(end, *[other.x + other.w for other in taken]) + 2

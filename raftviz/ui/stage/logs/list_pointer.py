@@ -8,6 +8,7 @@ from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.pieces import ListPointerLook, Piece
 from raftviz.ui.stage.model.cards.used_lists import UsedList
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _NAMED = 3.6
 """A narrower tile has no room for its lists, so the pointer names them. In text sizes."""
@@ -32,7 +33,7 @@ def list_pointer(facts: Iterable[str], grid: LogGrid) -> Piece | None:
     x = max(line.x, min(middle - wide / 2, line.x + line.w - wide))
     look = ListPointerLook(str(used), text, size, middle - x if middle else None)
     box = Box(x, line.y - _TIP * size, wide, line.h + _TIP * size)
-    return Piece(look, box) if wide <= line.w else None
+    return Piece(look, box, id=PieceId("members")) if wide <= line.w else None
 
 
 def draw_list_pointer(look: ListPointerLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

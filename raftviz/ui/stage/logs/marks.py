@@ -19,6 +19,7 @@ from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, OutlineLook, Piece
 from raftviz.ui.stage.logs.row_pieces import deleted_boxes
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 OUTLINE = 3
 """The distance between a shape and the outer edge of its outline."""
@@ -36,7 +37,8 @@ def subject_marks(table: LogsTable, grid: LogGrid) -> Iterator[Piece]:
         for index in sorted(indexes):
             box = grid.cell(index, at, is_crashed=table.rows[at].head.is_crashed)
             if log.snapshot_index < index <= log.last_index and box:
-                yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE))
+                name = PieceId("outline", index, server)
+                yield Piece(SUBJECT, box.grown(OUTLINE, OUTLINE), id=name)
         for entry in table.focus.deleted_by(server):
             if (server, entry.index, entry.term) in table.focus.of_verdict:
                 yield from user_marks(table, grid, [PickedEntry(server, entry.index, entry.term)])
@@ -69,9 +71,16 @@ def user_marks(
             if isinstance(picked, PickedServer):
                 yield card_outline(table, grid, table.place_of(picked.id), look)
             else:
-                yield Piece(look, box.grown(OUTLINE, OUTLINE))
+                yield Piece(look, box.grown(OUTLINE, OUTLINE), id=_outline_id(picked))
         elif isinstance(picked, PickedMachine):  # The card has no room for it.
             yield from user_marks(table, grid, (), PickedServer(picked.server))
+
+
+def _outline_id(picked: Picked) -> PieceId | None:
+    """Return the identity with which an outline follows its tile."""
+    if isinstance(picked, PickedEntry):
+        return PieceId("outline", picked.index, picked.server)
+    return PieceId("outline", picked.index) if isinstance(picked, PickedCommit) else None
 
 
 def answer_marks(

@@ -1,6 +1,7 @@
 """Paints the pieces of the logs. Pieces that look the same are painted once and then copied."""
 
 from collections.abc import Iterable
+from functools import partial
 
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter
@@ -11,7 +12,7 @@ from raftviz.ui.base.widgets.pixmap_cache import NoCache, PixmapCache
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.pieces import Piece
+from raftviz.ui.stage.logs.pieces import Look, Piece
 from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import LogsTable
 
@@ -33,11 +34,12 @@ def paint_pieces(
     painter: QPainter, pieces: Iterable[Piece], style: Style, kept: PixmapCache
 ) -> None:
     """Paint pieces in their order."""
-    theme, typeface = style.theme, QtTypeface(style.font.family())
     painter.setRenderHint(QPainter.RenderHint.Antialiasing, on=True)
-
-    def paint(painter: QPainter, box: QRectF) -> None:
-        paint_primitives(painter, draw_look(piece.look, box_of(box), theme, typeface))
-
     for piece in pieces:
-        kept.paint(painter, QRectF(*piece.box), piece.look, paint)
+        kept.paint(painter, QRectF(*piece.box), piece.look, partial(paint_look, piece.look, style))
+
+
+def paint_look(look: Look, style: Style, painter: QPainter, box: QRectF) -> None:
+    """Paint one piece in a box."""
+    typeface = QtTypeface(style.font.family())
+    paint_primitives(painter, draw_look(look, box_of(box), style.theme, typeface))

@@ -21,6 +21,7 @@ from raftviz.ui.stage.model.cards.read_flags import ReadFlag
 from raftviz.ui.stage.model.cards.sessions import SessionRow
 from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.storage import ShelfValues
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 Ink = Literal["text", "muted", "accent", "broken"]
 """The name of a color of the theme."""
@@ -308,6 +309,8 @@ class Piece(msgspec.Struct, frozen=True, gc=False):
     look: Look
     box: Box
     entry: Entry | None = None
+    id: PieceId | None = None
+    """What the piece is, if it can move. A row's parts leave the owner open, because equal rows share them."""
 
 
 class ScenePart(msgspec.Struct, frozen=True, gc=False):

@@ -21,6 +21,7 @@ from raftviz.ui.stage.logs.card_glyphs import first_fitting
 from raftviz.ui.stage.logs.grid import TEXT_LINE, LogGrid, RowShape
 from raftviz.ui.stage.logs.pieces import AppliedLook, FlagLook, Piece, PointerLook
 from raftviz.ui.stage.model.cards.read_flags import ConditionState, ReadCondition, ReadFlag
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _SIGN, _NOTCH, _AROUND_TITLE = 1.4, 0.7, 0.7
 """The widths of a condition's sign, of the banner's notch, and around the title, in text sizes."""
@@ -43,14 +44,16 @@ def flag_pieces(
         bar = Box(shape.left + 2, shape.high + 1, end - shape.left - 4, _THIN_BAR)
         thick = bar._replace(y=shape.high + 3, h=round(1.15 * size))
         is_free = is_alone and grid.places.lines and not (banner and banner.touches(thick))
-        yield Piece(AppliedLook(flag.applied or 0, size), thick if is_free else bar)
+        look = AppliedLook(flag.applied or 0, size)
+        yield Piece(look, thick if is_free else bar, id=PieceId("applied"))
     if banner and banner.w > 2 * size:
-        yield Piece(FlagLook(flag, size), banner)
+        yield Piece(FlagLook(flag, size), banner, id=PieceId("read flag"))
     if pole is not None:
         bottom: float = shape.high + _THIN_BAR
         if banner and grid.places.lines and banner.x >= pole:
             bottom = banner.y + banner.h
-        yield Piece(PointerLook("read_index"), Box(pole - 3, -3, 6, bottom + 3))
+        box = Box(pole - 3, -3, 6, bottom + 3)
+        yield Piece(PointerLook("read_index"), box, id=PieceId("read pole"))
 
 
 def _end(shape: RowShape, index: int) -> float:

@@ -1,14 +1,17 @@
-"""Keeps the picture of the rows as one image, which a frame copies if no row has changed."""
+"""Paints the cards in the window, from stored images of their pieces."""
 
-from math import ceil
+from functools import partial
 
-from PySide6.QtCore import QRectF, QSize
+from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
-from raftviz.ui.stage.logs.painter import paint_pieces
+from raftviz.ui.stage.logs.motion_shapes import whole
+from raftviz.ui.stage.logs.painter import paint_look
 from raftviz.ui.stage.logs.pieces import Piece
+from raftviz.ui.stage.motion.painter import ActorPainter
+from raftviz.ui.stage.motion.player import NO_CAST, Cast
 
 
 class LogsRenderer:
@@ -17,20 +20,26 @@ class LogsRenderer:
     def __init__(self, style: Style) -> None:
         self._style = style
         self._kept = PixmapCache()
-        self._image = QPixmap()
-        self._painted: list[Piece] | None = None
+        self._actors = ActorPainter(style.theme, style.font.family())
+        self._stamped: tuple[list[Piece], float] | None = None
+        self._stamps: list[tuple[QPointF, QPixmap]] = []
 
-    def paint(self, painter: QPainter, area: QRectF, pieces: list[Piece]) -> None:
-        """Paint the rows. If the image already shows these pieces, only copy it."""
+    def paint(
+        self, painter: QPainter, area: QRectF, pieces: list[Piece], cast: Cast = NO_CAST
+    ) -> None:
+        """Paint the rows. The actors of the ``cast`` stand in for the pieces that are moving."""
         ratio = painter.device().devicePixelRatio()
+        if (pieces, ratio) != self._stamped:
+            self._stamped, self._stamps = (pieces, ratio), [self._stamp(it, ratio) for it in pieces]
         # Qt rounds each edge of a widget separately. So at 125%, a height of 581.25 can cover 582 pixels.
-        size = QSize(ceil(area.width() * ratio), ceil(area.height() * ratio))
-        if self._image.size() != size or self._image.devicePixelRatio() != ratio:
-            self._image, self._painted = QPixmap(size), None
-            self._image.setDevicePixelRatio(ratio)
-        if pieces != self._painted:
-            self._painted = pieces
-            self._image.fill(QColor(self._style.theme.surface))
-            with QPainter(self._image) as on_image:
-                paint_pieces(on_image, pieces, self._style, self._kept)
-        painter.drawPixmap(0, 0, self._image)
+        painter.fillRect(area.adjusted(0, 0, 1, 1), QColor(self._style.theme.surface))
+        for piece, stamp in zip(pieces, self._stamps, strict=True):
+            if piece.id not in cast.hidden:
+                painter.drawPixmap(*stamp)
+            if piece.id and (actors := cast.actors.get(piece.id)):
+                anchor = whole(piece.look, piece.box), *piece.box.at(0.5, 0.5)
+                self._actors.paint(painter, anchor, actors)
+
+    def _stamp(self, piece: Piece, ratio: float) -> tuple[QPointF, QPixmap]:
+        paint = partial(paint_look, piece.look, self._style)
+        return self._kept.stamp(ratio, QRectF(*piece.box), piece.look, paint)

@@ -32,6 +32,7 @@ from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
 from raftviz.ui.stage.model.cards.used_lists import UsedList
 from raftviz.ui.stage.model.cards.waits import NotePart
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 POINTER_WORDS = {"match_index": "matchIndex", "next_index": "nextIndex", "read_index": "read index"}
 
@@ -65,7 +66,7 @@ def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Pi
         elif log.snapshot_index < index <= log.last_index:
             entry, has_term = log[index], marks.has_terms
             if not entry.term and entry.command is UNKNOWN_COMMAND:
-                yield Piece(BlockLook(("?",), shape.size), box, entry)
+                yield Piece(BlockLook(("?",), shape.size), box, entry, PieceId("unknown", index))
                 continue
             has_text = not has_term or (marks.has_commands and box.w >= 2.4 * shape.small)
             look = TileLook(
@@ -82,10 +83,13 @@ def body_pieces(body: RowBody, marks: TileMarks, shape: RowShape) -> Iterator[Pi
                 is_harmed=index in marks.harmed,
                 is_previous=entry.command is PREVIOUS,
             )
-            yield Piece(with_change(look, change_at(body.changes, index)), box, entry)
+            look = with_change(look, change_at(body.changes, index))
+            yield Piece(look, box, entry, PieceId("tile", index))
         elif index in marks.gaps:
             word = fitting(("missing", "–"), shape.small, column.w - 6)
-            yield Piece(CapsuleLook((word,), "conflict", shape.small), box)
+            yield Piece(
+                CapsuleLook((word,), "conflict", shape.small), box, id=PieceId("gap", index)
+            )
 
 
 def commitment(index: int, known: int | None) -> Commitment:
@@ -226,7 +230,7 @@ def _deleted(
         is_harmed = entry.index > row.body.log.last_index and entry.index in marks.harmed
         term = marks.shown_term(entry.term)
         look = TileLook(term, text, sizes, has_term, is_no_op, is_struck=True, is_harmed=is_harmed)
-        yield Piece(with_change(look, change), box)
+        yield Piece(with_change(look, change), box, id=PieceId("struck", entry.index))
 
 
 def deleted_boxes(
@@ -271,7 +275,7 @@ def _snapshot(body: RowBody, shape: RowShape, marks: TileMarks) -> Piece:
     if "entries" in body.unknown:
         return Piece(BlockLook((f"unknown up to #{index}", "unknown", "?"), size), box)
     term = body.log.snapshot_term * marks.has_terms
-    return Piece(SnapshotLook(index, term, size, body.parts), box)
+    return Piece(SnapshotLook(index, term, size, body.parts), box, id=PieceId("snapshot"))
 
 
 def _stub(shape: RowShape) -> int:

@@ -1,10 +1,10 @@
 """Arranges the picture of the rows: a row for each server, and a column for each log index.
 
 The picture consists of parts. Each part is a function and its arguments, so a part that equals an earlier
-one need not be arranged again. Nothing moves: a tile is in its row exactly while its entry is in the log.
+one need not be arranged again. A tile is in its row exactly while its entry is in the log.
 """
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from functools import lru_cache
 
 import msgspec
@@ -28,6 +28,7 @@ from raftviz.ui.stage.logs.shelves import shelf_pieces
 from raftviz.ui.stage.logs.tile_marks import tile_marks
 from raftviz.ui.stage.model.cards.heads import RowHead
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 
 class SceneRow(msgspec.Struct, frozen=True, gc=False):
@@ -60,16 +61,18 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     for at in places.visible:
         row = table.rows[at]
         card = CardLook(row.head.term * row.head.is_leader, row.head.is_crashed, row.head.side)
-        frame = [Piece(card, border)]
+        frame = [Piece(card, border, id=PieceId("card"))]
         if row.disk and places.shelf:
             frame += shelf_pieces(row, row.disk, grid, marks[at], row.disk.share(table.time_us))
             row = _in_memory(row, row.disk.saving)
         else:
             is_unsaved = bool(row.disk and any(row.disk.unsaved))
-            frame.append(Piece(HeadLook(row.head, shape.small, crowded, is_unsaved, longest), box))
+            name = HeadLook(row.head, shape.small, crowded, is_unsaved, longest)
+            frame.append(Piece(name, box, id=PieceId("head")))
         if row.machine and grid.machine:
             ahead = fullest if row.machine.count and row.machine != fullest else None
-            frame.append(Piece(MachineLook(row.machine, shape.small, ahead), grid.machine))
+            machine = MachineLook(row.machine, shape.small, ahead)
+            frame.append(Piece(machine, grid.machine, id=PieceId("machine")))
         head = ScenePart(tuple, (tuple(frame),))
         body = ScenePart(body_pieces, (row.drawn_body, marks[at], shape))
         if row.head.is_crashed and row.disk and places.shelf:
@@ -115,25 +118,26 @@ def _is_crowded(head: RowHead, size: int, width: float) -> bool:
 
 def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
     """Return the visible pieces in the order in which they are painted."""
-    scene = logs_scene(table, grid)
-    pieces = [piece for part in scene.around for piece in part.arrange(*part.arguments)]
+    return signs_last((*scene_pieces(logs_scene(table, grid)), *subject_marks(table, grid)))
+
+
+def scene_pieces(scene: LogsScene, servers: Container[int] | None = None) -> list[Piece]:
+    """Return the pieces around the rows, and those of all rows or of the rows of some servers."""
+    pieces = [piece for part in scene.around for piece in _placed(part, 0, 0)]
     for row in scene.rows:
-        pieces += (
-            *_placed(row.head, row.y),
-            *_placed_log(row.body, row.y),
-            *_placed(row.side, row.y),
-        )
-    return signs_last((*pieces, *subject_marks(table, grid)))
+        if servers is None or row.server in servers:
+            for part in (row.head, row.body, row.side):
+                pieces += _placed(part, row.server, row.y)
+    return pieces
 
 
-def _placed(part: ScenePart, y: float) -> list[Piece]:
-    return [replace(piece, box=piece.box.moved(0, y)) for piece in part.arrange(*part.arguments)]
-
-
-@lru_cache(maxsize=16)
-def _placed_log(part: ScenePart, y: float) -> tuple[Piece, ...]:
-    """Return the tiles of a row. An event changes at most one log, so the others are used again."""
-    return tuple(_placed(part, y))
+@lru_cache(maxsize=64)
+def _placed(part: ScenePart, server: int, y: float) -> tuple[Piece, ...]:
+    """Return the pieces of a part. An event changes at most one server, so most parts are used again."""
+    return tuple(
+        Piece(it.look, it.box.moved(0, y), it.entry, it.id and PieceId(*it.id[:2], server))
+        for it in part.arrange(*part.arguments)
+    )
 
 
 def signs_last(pieces: Iterable[Piece]) -> list[Piece]:

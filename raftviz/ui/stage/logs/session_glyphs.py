@@ -22,6 +22,7 @@ from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.logs.grid import SESSION_LINE, TEXT_LINE, LogGrid
 from raftviz.ui.stage.logs.pieces import Piece, RepeatArrowLook, SessionsLook
 from raftviz.ui.stage.model.cards.sessions import SessionRow, SessionTable
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _HEADINGS = "client", "request", "result"
 
@@ -64,7 +65,7 @@ def session_pieces(table: SessionTable, grid: LogGrid, text_room: float) -> Iter
     slack = (wide - sum(tight)) / (sum(widths) - sum(tight))
     shares = tuple((a + slack * (b - a)) / wide for a, b in zip(tight, widths, strict=True))
     look = SessionsLook(tuple(rows), size, shares, has_headings, omitted)
-    yield Piece(look, box._replace(w=wide + gutter))
+    yield Piece(look, box._replace(w=wide + gutter), id=PieceId("sessions"))
     for at, row in enumerate(rows, has_headings):
         if row.repeat:
             end = box.x, box.y + (at + 0.5) * line
@@ -100,7 +101,7 @@ def _arrow_piece(row: SessionRow, grid: LogGrid, end: tuple[float, float], left:
     above = min(points[0][1], y - 0.7 * size)
     box = Box(min(xs) - 2, above, max(xs) - min(xs) + 4, y + 0.7 * size - above)
     inside = tuple((across - box.x, down - box.y) for across, down in points)
-    return Piece(RepeatArrowLook(inside, size, label), box)
+    return Piece(RepeatArrowLook(inside, size, label), box, id=PieceId("duplicate"))
 
 
 def draw_repeat_arrow(look: RepeatArrowLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

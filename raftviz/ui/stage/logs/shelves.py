@@ -21,6 +21,7 @@ from raftviz.ui.stage.logs.row_pieces import body_pieces
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.storage import DiskShelf, ShelfValues, WaitingMessage
 from raftviz.ui.stage.model.cards.table import LogRow, RowBody
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _AROUND_LABEL, _BAR = 1.4, 0.7
 """In text sizes: the width around a waiting message's label, and the width of the queue's bar."""
@@ -45,7 +46,9 @@ def shelf_pieces(
         )
         marks = replace(marks, harmed=(), gaps=())
     for piece in body_pieces(replace(body, known=None), marks, shape):
-        yield Piece(piece.look, piece.box.moved(0, tiles.y), piece.entry if is_crashed else None)
+        name = piece.id and piece.id._replace(kind=f"disk {piece.id.kind}")
+        entry = piece.entry if is_crashed else None
+        yield Piece(piece.look, piece.box.moved(0, tiles.y), entry, name)
     if disk.writes:
         yield from _writes(disk, grid, tiles._replace(x=head.x, w=head.w), share)
 
@@ -60,13 +63,13 @@ def _memory(row: LogRow, disk: DiskShelf, grid: LogGrid, head: Box) -> Iterator[
     if high:
         title = head._replace(y=-high - 1, h=high - 1, w=head.w + 3 * size * bool(name.label))
         values = ShelfValues() if is_crashed else disk.in_memory
-        yield Piece(HeadLook(name, size), title)
+        yield Piece(HeadLook(name, size), title, id=PieceId("head"))
         look = ShelfLook("memory", values, disk.term_in_memory, size, disk.unsaved, is_crashed)
         yield Piece(look, head)
         line = title._replace(x=title.x + title.w + 4)
     else:
         name = replace(name, vote="memory is empty") if is_crashed else row.head
-        yield Piece(HeadLook(name, size, is_unsaved=any(disk.unsaved)), head)
+        yield Piece(HeadLook(name, size, is_unsaved=any(disk.unsaved)), head, id=PieceId("head"))
         line = grid.disk_shelf.grown(0, -0.65 * size)._replace(x=grid.shape.right + 2)
     if disk.queue:
         yield from _queue(disk.queue, line._replace(w=grid.right - size / 2 - line.x), size)
@@ -86,7 +89,7 @@ def _writes(disk: DiskShelf, grid: LogGrid, head: Box, share: float) -> Iterator
             if index > stored.log.last_index:
                 outlines += number == 0
                 term = disk.writes[number].log[index].term
-                yield Piece(SavingLook(done, term, size), box)
+                yield Piece(SavingLook(done, term, size), box, id=PieceId("saving", index))
             else:
                 yield Piece(ProgressLook(done), box._replace(y=box.y + box.h - 3, h=5))
     others = [at for at, write in enumerate(disk.writes) if not _only_appends(stored, write)]

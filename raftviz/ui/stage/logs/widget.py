@@ -36,13 +36,16 @@ from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.qt.wheel import WheelScroller
 from raftviz.ui.base.session.picture_input import PictureInput
 from raftviz.ui.base.theme.chart_style import Style
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.painted_area import PaintedArea, set_scroll_range
 from raftviz.ui.stage.logs import layout
+from raftviz.ui.stage.logs.card_picture import CardPicture
 from raftviz.ui.stage.logs.contents import CardContents, key_of
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
 from raftviz.ui.stage.logs.line_reserve import LineReserve, needed_lines
 from raftviz.ui.stage.logs.marks import answer_marks, differing, user_marks
+from raftviz.ui.stage.logs.motions import card_motions
 from raftviz.ui.stage.logs.moves.input import RowsInput
 from raftviz.ui.stage.logs.moves.offers import MoveOffers, visible_cards, with_buttons
 from raftviz.ui.stage.logs.painter import logs_room
@@ -58,6 +61,7 @@ from raftviz.ui.stage.model.cards.figures import with_all_servers
 from raftviz.ui.stage.model.cards.moves import CardMoves
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.motion.player import MotionPlayer
 
 
 class LogsView(PaintedArea):
@@ -102,6 +106,9 @@ class LogsView(PaintedArea):
         self._grid: LogGrid | None = None
         self.table: LogsTable | None = None
         self._rows = RowBuilder()
+        self.motions = MotionPlayer[CardPicture]()
+        self._picture: CardPicture | None = None
+        """What the frames of a motion share."""
         self._fitted: tuple[object, ...] = ()
         self._buttons: list[Piece] = []
         self._arranged: list[Piece] = []
@@ -220,6 +227,7 @@ class LogsView(PaintedArea):
         return self.answers.question is not None or bool(self.table and self.table.you)
 
     def _repaint(self) -> None:
+        self._picture = None
         self.viewport().update()
 
     def _restyle(self) -> None:
@@ -442,7 +450,13 @@ class LogsView(PaintedArea):
     # Handle Qt events
 
     def _paint(self, painter: QPainter, area: QRectF) -> None:
-        self._renderer.paint(painter, area, self.pieces())
+        if self._grid is None:
+            self._renderer.paint(painter, area, [])
+            return
+        if self._picture is None or not self.motions.is_busy:
+            self._picture = CardPicture(self.pieces(), self._grid, QtTypeface(self.font().family()))
+        cast = self.motions.cast(self._picture, card_motions)
+        self._renderer.paint(painter, area, self._picture.pieces, cast)
 
     def pieces(self) -> list[Piece]:
         """Return all that the view paints, in this order."""

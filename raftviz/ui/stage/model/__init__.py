@@ -36,5 +36,5 @@ Read in this order:
 1. ``state`` calculates the state, and ``frame`` adds the time.
 2. The parts of a state: ``servers``, ``clients``, ``tallies``, ``sides`` and ``kept_details``.
 3. What the ring needs: ``ring``, ``messages``, ``traffic`` and ``bursts``. The cards have ``cards/``.
-4. As needed: ``motion``, ``tooltips`` and ``slide_contents``.
+4. As needed: ``tooltips`` and ``slide_contents``.
 """

@@ -1,4 +1,4 @@
-"""One frame of the stage: its state, its time, its subject and its motions."""
+"""One frame of the stage: its state, its time and its subject."""
 
 from collections.abc import Iterable
 
@@ -8,7 +8,6 @@ from msgspec.structs import replace
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
-from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import StageState, stage_state
 
 
@@ -22,14 +21,15 @@ class StageFrame:
     state: StageState
     time_us: float
     subject: SentenceSubject = NO_SUBJECT
-    clock: MotionClock = AT_REST
+    real_ms: float | None = None
+    """The real time, in which tokens change their size. None means that they have it at once."""
     is_still: bool = True
 
 
 def still_frame(
     moment: Moment, violations: Iterable[Violation] = (), subject: SentenceSubject = NO_SUBJECT
 ) -> StageFrame:
-    """Return the frame for a picture of a moment, in which all motions have ended."""
+    """Return the frame for a picture of a moment."""
     if moment.secrecy.hides_marks:
         subject = replace(subject_of(moment), messages=subject.messages)
     return StageFrame(

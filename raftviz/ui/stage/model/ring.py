@@ -13,7 +13,7 @@ from raftviz.core.sim.links.partition import Groups
 from raftviz.core.sim.members import members_of
 from raftviz.raft.addresses import Address
 from raftviz.ui.stage.model.clients import ClientState
-from raftviz.ui.stage.model.ring_order import Order, Regrouping
+from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.model.servers import ServerState, Timer, timer_of
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.state import ReservedRing, StageState
@@ -75,7 +75,6 @@ class RingState(NamedTuple):
     own_server: int
     clients: tuple[ClientState, ...]
     sides: tuple[tuple[SideState, int], ...]
-    regrouping: Regrouping | None
     links: tuple[FaultyLink, ...]
     idle_links: tuple[IdleLink, ...]
     tallies: tuple[Tally, ...]
@@ -130,7 +129,6 @@ def ring_state(state: StageState, subject: SentenceSubject = NO_SUBJECT) -> Ring
         _own_server(state),
         shown_clients(state, subject.actors),
         tuple([(side, backdrop.side_number(side.servers[0])) for side in state.sides]),
-        backdrop.regrouping,
         faulty,
         tuple(_idle_links(state, faulty)),
         state.tallies,

@@ -8,11 +8,8 @@ from functools import lru_cache, reduce
 from heapq import nlargest
 from itertools import product
 
-import msgspec
-
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.partition import Groups, groups_of
-from raftviz.ui.stage.model.motion import Start
 
 Order = tuple[int, ...]
 """The servers, clockwise from the top of the ring."""
@@ -24,35 +21,25 @@ _MOST_TRIES = 50_000
 """The limit of the search for an order. With up to nine servers, the search is complete."""
 
 
-class Regrouping(msgspec.Struct, frozen=True, gc=False):
-    """The event at which servers changed places, and the order before it."""
-
-    start: Start
-    before: Order
-
-
-def ring_at(moment: Moment, servers: Order) -> tuple[Groups, Order, Regrouping | None]:
-    """Return the sides that the ring shows, its order, and how this order came about.
+def ring_at(moment: Moment, servers: Order) -> tuple[Groups, Order]:
+    """Return the sides that the ring shows, and its order.
 
     A student decides in a ring without a tear, and the answer must not move the servers. So a partition that
     is older than the decision has barriers instead, unless the members of each side are already neighbors.
     """
     branch, count, decided = moment.branch, moment.count, moment.staging.decided_count
-    partitions, start = [groups_of(servers, moment.network)], None
+    partitions = [groups_of(servers, moment.network)]
     for _ in range(_MOST_SEARCHED):
         number = branch.last_new_network(count)
-        if number is None or number < decided or (start and not partitions[0]):
+        if number is None or number < decided or (len(partitions) > 1 and not partitions[0]):
             if decided and partitions[0] and with_neighbors(servers, partitions[0]) != servers:
                 partitions[0] = ()
             break
         before, count = groups_of(servers, moment.history.network_at(branch, number)), number
         if before != partitions[0]:
             partitions.insert(0, before)
-            start = start or Start(number, branch[number].time_us)
-    *earlier, groups = partitions
-    old = reduce(with_neighbors, earlier, servers)
-    new = with_neighbors(old, groups) if groups else servers
-    return groups, new, Regrouping(start, old) if start and old != new else None
+    groups = partitions[-1]
+    return groups, reduce(with_neighbors, partitions, servers) if groups else servers
 
 
 @lru_cache(maxsize=128)

@@ -6,26 +6,16 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.explain.harms.harm import Harm
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.details import Details
-from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Status
 from raftviz.core.sim.members import ClusterRole, cluster_at, role_in_cluster
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.cluster import Cluster, Options
-from raftviz.raft.server import Follower, Leader, Server
-from raftviz.ui.stage.model.motion import Start
+from raftviz.raft.server import Follower, Leader
 
 Timer = tuple[int, int]
 """The times at which a timer has started, and at which it expires."""
-
-
-class WonElection(msgspec.Struct, frozen=True, gc=False):
-    """The event in which a server became the leader, and the sender of the deciding vote, or 0."""
-
-    start: Start
-    voter: int
 
 
 class ServerState(msgspec.Struct, frozen=True, gc=False):
@@ -35,7 +25,6 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
       are hidden, it is 1, so that all servers have the same color.
     - ``term_text``: the term as a text, "?" if it is unknown, or "" if terms are hidden.
     - ``word``: the role or the status, such as "crashed". Followers and leaders need no word.
-    - ``election``: how the server became the leader, if this happened a moment ago.
     - ``is_seen``: False if a student decides for another server, and does not know the role of this one.
     - ``label``: what an author calls the server, such as "the voter".
     - ``has_role``: False if the server looks like a follower only because its role is hidden or unknown.
@@ -49,7 +38,6 @@ class ServerState(msgspec.Struct, frozen=True, gc=False):
     status: Status
     word: str = ""
     is_broken: bool = False
-    election: WonElection | None = None
     is_seen: bool = True
     label: str = ""
     has_role: bool = True
@@ -95,7 +83,6 @@ def server_state(moment: Moment, host: Host, around: Surroundings) -> ServerStat
         host.status,
         _word(host, role),
         server.id in around.harm.servers,
-        _election(moment, server) if role == "leader" else None,
         label=moment.staging.label_of(server.id),
         has_role=has_role and "role" not in unknown,
     )
@@ -137,18 +124,3 @@ def _word(host: Host, role: ClusterRole) -> str:
     if "role" in host.unknown:
         return "role unknown"
     return "" if role in {"follower", "leader"} else role
-
-
-def _election(moment: Moment, leader: Server) -> WonElection | None:
-    branch, history = moment.branch, moment.history
-    since = branch.count_at(branch.time_at(moment.count) - motion_us(history.settings))
-    if type(history.host_at(branch, leader.id, since).server.role) is Leader:
-        return None
-    number = branch.last_change(leader.id, moment.count)
-    while number is not None and number >= since:
-        record = branch[number]
-        if isinstance(record.before, Host) and type(record.before.server.role) is not Leader:
-            voter = record.event.flight.source if isinstance(record.event, Delivered) else 0
-            return WonElection(Start(number, record.time_us), voter)
-        number = branch.last_change(leader.id, number)
-    return None

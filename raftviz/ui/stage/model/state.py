@@ -37,7 +37,7 @@ from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.kept_details import DetailId, KeptDetails
-from raftviz.ui.stage.model.ring_order import Order, Regrouping, ring_at
+from raftviz.ui.stage.model.ring_order import Order, ring_at
 from raftviz.ui.stage.model.servers import ServerState, Surroundings, seen_state, server_state
 from raftviz.ui.stage.model.sides import SideState, side_states
 from raftviz.ui.stage.model.tallies import Tally, tallies_at
@@ -61,7 +61,6 @@ class StageBackdrop:
     groups: Groups
     ring_groups: Groups
     order: Order
-    regrouping: Regrouping | None
     bug_words: tuple[str, ...]
     around: Surroundings
     is_quiet: bool = False
@@ -78,7 +77,7 @@ class StageBackdrop:
         return KeptDetails(moment, cluster.hosts, self.around, self.bug_words)
 
     def __hash__(self) -> int:
-        return hash((self.groups, self.regrouping, self.network.cuts))
+        return hash((self.groups, self.order, self.network.cuts))
 
 
 @attrs.frozen
@@ -313,17 +312,16 @@ def _backdrop(
     }
     around = Surroundings(moment.secrecy.shown_details, cluster, options, badges_at(moment), harm)
     groups = groups_of(servers, network)
-    ring_groups, order, regrouping = ring_at(moment, servers)
+    ring_groups, order = ring_at(moment, servers)
     if is_planned := network is not moment.network:
         # While the user plans a partition, no server moves away from the mouse.
-        ring_groups, regrouping = groups, None
+        ring_groups = groups
     bugs = network.all_variants if "bugs" in around.details else ()
     return StageBackdrop(
         network,
         groups,
         ring_groups,
         order,
-        regrouping,
         badge_words(bugs, are_named=bool(moment.named_variants)) if bugs else (),
         around,
         is_planned=is_planned,
@@ -357,10 +355,9 @@ def _has_client(moment: Moment) -> bool:
 def _after_event(
     before: StageState, moment: Moment, cluster: State
 ) -> tuple[tuple[ServerState, ...], tuple[Tally, ...]]:
-    """Return the servers and the tallies. Of an unchanged server, only a new crown and a full tally expire."""
+    """Return the servers and the tallies. Of an unchanged server, only a full tally expires."""
     last, hosts, around = moment.branch[moment.count - 1], cluster.hosts, before.backdrop.around
     changed = set() if last.keeps_server else {last.part}
-    changed.update([shown.id for shown in before.servers if shown.election])
     servers = [
         server_state(moment, hosts[shown.id], around) if shown.id in changed else shown
         for shown in before.servers

@@ -1,10 +1,13 @@
 """Draws a client, centered on the point (0, 0): a figure, a name, and what it waits for or its ticket."""
 
+from itertools import chain
+
 from raftviz.ui.base.theme.cluster_symbols import client_figure, ticket, ticket_ink
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
+    Primitive,
     Typeface,
     round_stroke,
     rounded,
@@ -19,14 +22,23 @@ _TICKET_ENDS = 6.0
 
 
 def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw a client. In a crowded row, it loses the long words first, then the figure, and at last the name."""
+    """Draw a client."""
+    return chain(*client_drawings(sign, theme, typeface))
+
+
+def client_drawings(
+    sign: ClientSign, theme: Theme, typeface: Typeface
+) -> tuple[list[Primitive], list[Primitive]]:
+    """Return a client, and its status. In a crowd, it loses the long words first, then the figure, then the name."""
     state, size, whole = sign.client, small_font(sign.font), Box.around(0, 0, *sign.half)
     edge, fill = (
         (theme.broken, theme.broken_soft) if state.is_broken else (theme.edge, theme.surface)
     )
-    yield Figure(rounded(whole, sign.corner), round_stroke(edge, theme.stroke), fill)
+    parts: list[Primitive] = [
+        Figure(rounded(whole, sign.corner), round_stroke(edge, theme.stroke), fill)
+    ]
     if min(whole.h, whole.w - 8) < size:
-        return
+        return parts, []
     ends = _TICKET_ENDS * (bool(state.receipts) and not (sign.button or state.is_error))
     margin = 4 + ends if ends else 0.5 * size
     status = _status(sign, whole.w - margin, typeface) if whole.h >= 2.2 * size else ""
@@ -44,30 +56,30 @@ def draw_client(sign: ClientSign, theme: Theme, typeface: Typeface) -> Drawing:
     if indent:
         high = 0.62 * whole.h
         figure = Box.around(whole.x + 0.53 * indent, 0, 0.4 * high, high / 2)
-        yield from client_figure(figure, theme.figure)
+        parts += client_figure(figure, theme.figure)
     else:
         small = 1.05 * size * (used + 1.05 * size <= upper.w)
         slack = max(0.0, min(0.5 * size, (upper.w - max(padded, used + small)) / 2))
         if small:
             figure = Box(upper.x + slack, upper.at(0, 0.5)[1] - size / 2, 0.8 * size, size)
-            yield from client_figure(figure, theme.figure)
+            parts += client_figure(figure, theme.figure)
         upper = upper._replace(x=upper.x + slack + small, w=upper.w - slack - small)
     name = typeface.in_box(state.name, upper, size, theme.text, bold=True, align=-1)
-    yield name
+    parts.append(name)
     if state.is_deleted:  # The name is struck through like the tile of its entry.
         y = upper.at(0, 0.5)[1] + 0.5
         line = segment((name.x - 2, y), (name.x + name.width + 1, y))
-        yield Figure(line, round_stroke(theme.text, 0.1 * size))
+        parts.append(Figure(line, round_stroke(theme.text, 0.1 * size)))
     place = upper.moved(name.width + 0.3 * size, 0) if sign.button else lower.moved(slack, 0)
     wide = min(
         typeface.width(status, size) + max(2.5 * ends, padded - needed + ends), lower.w - 2 * slack
     )
-    place, ink = place._replace(w=wide), theme.muted
-    if status and ends:
-        yield ticket(place, theme, is_broken=state.is_broken)
-        ink = ticket_ink(theme, is_broken=state.is_broken)
-    if status:
-        yield typeface.in_box(status, place.grown(1, 0), size, ink)
+    place = place._replace(w=wide)
+    if not status:
+        return parts, []
+    ink = ticket_ink(theme, is_broken=state.is_broken) if ends else theme.muted
+    words = typeface.in_box(status, place.grown(1, 0), size, ink)
+    return parts, [ticket(place, theme, is_broken=state.is_broken), words] if ends else [words]
 
 
 def _status(sign: ClientSign, room: float, typeface: Typeface) -> str:

@@ -1,5 +1,7 @@
 """The base class of the ring's widget, which paints the cluster diagram and handles no input."""
 
+from functools import partial
+
 from msgspec.structs import replace
 from PySide6 import QtGui
 from PySide6.QtCore import QPointF, Qt, Signal
@@ -17,9 +19,12 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import set_description
 from raftviz.ui.base.qt.reader_focus import say_selected
 from raftviz.ui.base.session.picture_input import PictureInput
+from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.motion.player import MotionPlayer
 from raftviz.ui.stage.ring.frames import RingPictures
+from raftviz.ui.stage.ring.motions import ring_motions
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionPlanner
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
@@ -39,6 +44,7 @@ class RingDisplay(QWidget):
         self._moment: Moment | None = None
         self._frame: StageFrame | None = None
         self._pictures = RingPictures()
+        self.motions = MotionPlayer[ClusterPicture]()
         self._marks = Marks()
         self._theme = LIGHT
         self._highlights: dict[str, frozenset[Picked]] = {}
@@ -188,7 +194,9 @@ class RingDisplay(QWidget):
             p.fillRect(self.rect(), self._theme.surface)
         if picture is not None:
             # If the widget is painted into an image, this is not the pixel ratio of the screen.
-            self._painter_for(p.deviceTransform().m11()).paint(p, picture)
+            painter = self._painter_for(p.deviceTransform().m11())
+            plan = partial(ring_motions, QtTypeface(painter.family))
+            painter.paint(p, picture, self.motions.cast(picture, plan))
 
     def _painter_for(self, ratio: float) -> Painter:
         """Return a painter for the current theme and font, and for a device pixel ratio."""
@@ -202,5 +210,6 @@ class RingDisplay(QWidget):
     def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
         """Adapt the diagram to the new size of the widget."""
         self.planner.place_bar()
+        self.motions.stop(is_jump=True)
         self._renew()
         super().resizeEvent(event)

@@ -6,9 +6,7 @@ If you draw cards beside a ring, pass their state through ``beside_ring``.
 from collections.abc import Sequence
 
 import attrs
-from msgspec.structs import replace
 
-from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.messages import faint_messages, lost_message, subject_messages
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
@@ -73,11 +71,8 @@ class RingPictures:
                 is_still=frame.is_still,
             )
             self._of = of
-        clock = frame.clock
-        if frame.is_still and clock.settled >= frame.state.moment.count:
-            # No further frame follows, so a token must get its size at once.
-            clock = replace(clock, settled=NEVER)
-        return self._scene.picture(frame.time_us, clock, self._sizes, reduced_motion=reduced_motion)
+        self._sizes.advance(frame.real_ms)
+        return self._scene.picture(frame.time_us, self._sizes, reduced_motion=reduced_motion)
 
 
 def beside_ring(

@@ -32,16 +32,6 @@ OUTLINE_GAP = 3.2
 """The distance in pixels between a server and the middle of its outline."""
 
 
-def tick(size: float, at: Point) -> Contour:
-    """Return the contour of a check mark. It is 1.15 times as wide as ``size``."""
-    return polylines(((-0.55, 0.05), (-0.12, 0.48), (0.6, -0.42)), size=size, at=at)
-
-
-def cross(size: float, at: Point) -> Contour:
-    """Return the contour of a cross. ``size`` is half its width."""
-    return polylines(((-1, -1), (1, 1)), ((1, -1), (-1, 1)), size=size, at=at)
-
-
 def floor(box: Box, theme: Theme) -> Drawing:
     """Draw the tinted area on which the ring stands."""
     yield Figure(rounded(box, FLOOR_CORNER_PX), fill=theme.floor)
@@ -57,10 +47,10 @@ def server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Dr
     yield cluster_symbols.server_body((0, 0), face.body, face.form, face.color, theme)
     if face.is_broken:
         yield Figure(server_outline(face), round_stroke(theme.broken, 3 * theme.stroke))
-    yield from _write_in_server(face, theme, typeface)
+    yield from server_words(face, theme, typeface)
 
 
-def _write_in_server(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
+def server_words(face: symbol_data.ServerFace, theme: Theme, typeface: Typeface) -> Drawing:
     """Write the name and the lines below it. A crashed server has a bar behind its word, or else its name."""
     ink = cluster_symbols.body_ink(face.form, face.color, theme)
     has_name, is_crashed = face.radius >= 0.6 * SMALLEST_FONT, face.form == "crashed"
@@ -104,15 +94,21 @@ def tally(sign: symbol_data.TallySign, theme: Theme, typeface: Typeface) -> Draw
     border = None if sign.tally.hides_need else round_stroke(colors.line, theme.stroke)
     box = Box.around(0, 0, sign.box.w / 2, sign.box.h / 2)
     yield Figure(rounded(box, form.pitch / 2 + form.padding), border, theme.surface)
-    rim = round_stroke(colors.line, 1.3)
+    for row, (_, names, empty) in enumerate(sign.tally.rows):
+        for slot, name in enumerate((*names, *[""] * empty)):
+            yield from tally_slot(sign, name, form.slot_at(row, slot), theme, typeface)
+
+
+def tally_slot(
+    sign: symbol_data.TallySign, name: str, center: Point, theme: Theme, typeface: Typeface
+) -> Drawing:
+    """Draw a slot that a server has filled. Without a name, it's empty."""
+    form, colors = sign.form, theme.term(sign.color)
     filled = colors.solid if form.has_names else colors.line
-    for at, (_, names, empty) in enumerate(sign.tally.rows):
-        for slot in range(len(names) + empty):
-            center, is_filled = form.slot_at(at, slot), slot < len(names)
-            disc = circle(*center, form.pitch / 2 - 1.5)
-            yield Figure(disc, rim, filled if is_filled else theme.surface)
-            if is_filled and form.has_names:
-                yield typeface.around(names[slot], center, form.font, colors.on_solid, bold=True)
+    disc = circle(*center, form.pitch / 2 - 1.5)
+    yield Figure(disc, round_stroke(colors.line, 1.3), filled if name else theme.surface)
+    if name and form.has_names:
+        yield typeface.around(name, center, form.font, colors.on_solid, bold=True)
 
 
 def tally_label(text: str, font: float, theme: Theme, typeface: Typeface) -> Drawing:

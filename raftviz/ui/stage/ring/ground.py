@@ -10,11 +10,11 @@ from PySide6.QtCore import QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
 
 from raftviz.ui.base.theme.geometry import Box
-from raftviz.ui.base.theme.primitive_painter import paint_primitives
+from raftviz.ui.base.theme.primitive_painter import paint_placed, paint_primitives
+from raftviz.ui.base.theme.shape import Placed
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import glyphs, shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.shape_painter import paint_placed
 
 
 class GroundLayer:
@@ -27,7 +27,7 @@ class GroundLayer:
         self._below_of: tuple[object, ...] = ()
         self._curves: object = None
 
-    def paint(self, p: QPainter, picture: ClusterPicture) -> None:
+    def paint(self, p: QPainter, picture: ClusterPicture, opacity: float) -> None:
         """Paint the ground. Update the pixmap first if the diagram has changed."""
         plan = picture.plan
         of = (
@@ -47,14 +47,14 @@ class GroundLayer:
         if (curves := (picture.curves, picture.losses, picture.fields)) != self._curves:
             self._curves = curves
             self._renew(picture)
-        if picture.opacity < 1:  # All but the floor fades in.
+        if opacity < 1:  # All but the floor fades in.
             whole = Box(0, 0, plan.width, plan.height)
             p.fillRect(QRectF(*whole), self._surface)
             paint_primitives(p, glyphs.floor(whole, self._theme))
         p.save()
         # With a scale factor such as 1.25, smooth edges would cover their pixels only in part.
         p.setRenderHint(QPainter.RenderHint.Antialiasing, on=False)
-        p.setOpacity(picture.opacity)
+        p.setOpacity(opacity)
         p.drawPixmap(0, 0, self._pixmap)
         p.restore()
 
@@ -69,7 +69,7 @@ class GroundLayer:
         self._pixmap = self._below.copy()
         self._paint_all(self._pixmap, shapes.curves(picture))
 
-    def _paint_all(self, pixmap: QPixmap, shown: Iterable[shapes.Placed]) -> None:
+    def _paint_all(self, pixmap: QPixmap, shown: Iterable[Placed]) -> None:
         with _painter(pixmap) as p:
             for placed in shown:
                 paint_placed(p, placed, self._theme, self._family)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from math import cos, hypot, sin, sqrt
 
+from raftviz.ui.base.theme import cluster_symbols
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Contour,
@@ -117,9 +118,9 @@ def _mark(face: MessageFace, x: float, ink: str) -> Figure:
     if face.mark == "ask":
         contour = polylines(*_QUESTION_MARK, size=size, at=(x, 0))
     elif face.mark == "yes":
-        contour = glyphs.tick(0.85 * size, (x, 0))
+        contour = cluster_symbols.tick(0.85 * size, (x, 0))
     else:
-        contour = glyphs.cross(0.36 * size, (x, 0))
+        contour = cluster_symbols.cross(0.36 * size, (x, 0))
     return Figure(contour, round_stroke(ink, 0.21 * size))
 
 
@@ -160,9 +161,14 @@ def fields(sign: FieldsSign, theme: Theme, typeface: Typeface) -> Drawing:
 
 def loss(sign: LossSign, theme: Theme) -> Drawing:
     """Draw the curve of a lost message, which ends at a cross."""
-    size = max(4.0, 0.8 * sign.curve.size)
-    cross = glyphs.cross(size, sign.curve.curve.at(sign.place))
     yield Figure(contour_of(sign.curve.curve.until(sign.place)), curve_pen(sign.curve, theme))
+    yield from loss_cross(sign.curve.curve.at(sign.place), sign.curve.size, theme)
+
+
+def loss_cross(at: Point, token_size: float, theme: Theme) -> Drawing:
+    """Draw the cross at which a message was lost."""
+    size = max(4.0, 0.8 * token_size)
+    cross = cluster_symbols.cross(size, at)
     yield Figure(cross, round_stroke(theme.surface, 1.1 * size))
     yield Figure(cross, round_stroke(theme.text, 0.42 * size))
 

@@ -116,7 +116,7 @@ class PartitionPlanner(QObject):
             state = self._moment.state
             host = leader_of(state.hosts)
             leader = 0 if host is None else host.id
-            _, order, _ = ring_at(self._moment, tuple(state.hosts))
+            _, order = ring_at(self._moment, tuple(state.hosts))
             plan = PlannedPartition.of_network(state.network, order, leader)
             if not suggests and len(state.network.groups) != 2:
                 plan = plan.with_sides((), state.hosts)

@@ -56,7 +56,6 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     """All data that a painter needs to draw the cluster diagram at one time.
 
     Each message is among the ``dots`` or the ``tokens``. ``subjects`` have a dark outline.
-    While the servers glide to their places, the ``opacity`` of sides, links and curves grows.
     """
 
     plan: RingLayout
@@ -75,7 +74,6 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
     tokens: tuple[MessageSign, ...] = ()
     subjects: tuple[selection.Picked, ...] = ()
     marks: Marks = NO_MARKS
-    opacity: float = 1.0
     has_changing_tokens: bool = False
     has_floor: bool = False
     """False for a single symbol, as in the legend."""
@@ -91,18 +89,9 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         return [*self.dots, *self.tokens]
 
     @property
-    def has_motion(self) -> bool:
-        """Whether a server or a crown is still on the way to its place, or a token to its size."""
-        return (
-            self.opacity < 1
-            or self.has_changing_tokens
-            or any(any(sign.crown) for sign in self.servers)
-        )
-
-    @property
     def is_calm(self) -> bool:
-        """Whether only heartbeats and timers move, and no other message, server or crown."""
-        if self.tokens or self.has_motion:
+        """Whether only heartbeats and timers move, and no other message."""
+        if self.tokens:
             return False
         return all(trajectory.look.token.is_routine for trajectory in self.dots.trajectories)
 

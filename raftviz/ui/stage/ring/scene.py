@@ -1,6 +1,6 @@
 """Calculates the cluster diagram for a frame of the stage.
 
-Between two events, only timers, messages and motions change. All other parts are calculated once per event.
+Between two events, only timers and messages change. All other parts are calculated once per event.
 
 To appear on shared pages, a new kind of symbol also needs a place in
 ``ui/teaching/share/diagram_tracks.py``.
@@ -19,7 +19,6 @@ from raftviz.core.session.selection import (
 )
 from raftviz.ui.stage.bug_badge import rules_mark
 from raftviz.ui.stage.model.messages import LostMessage
-from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring import RingState
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring import signs
@@ -76,28 +75,17 @@ class RingScene:
             else []
         )
 
-    def picture(
-        self, time_us: float, clock: MotionClock, sizes: TokenSizes, *, reduced_motion: bool
-    ) -> ClusterPicture:
+    def picture(self, time_us: float, sizes: TokenSizes, *, reduced_motion: bool) -> ClusterPicture:
         """Return the cluster diagram at a time."""
         steps, plan = _CURVE_STEPS * reduced_motion, self._still.plan
-        (dots, tokens), fields = self._messages(time_us, steps, clock, sizes), None
+        (dots, tokens), fields = self._messages(time_us, steps, sizes), None
         if self._named:
             names = [box for _, box, _ in self._still.groups.names] if self._still.groups else []
             names += [sign.box for sign in self._still.tallies]
             fields = fields_sign(plan, [*tokens, *dots], self._named, names)
-        regrouping, offsets = self._ring.regrouping, None
-        if (glide := clock.remaining(regrouping.start if regrouping else None)) and regrouping:
-            size = plan.width, plan.height
-            before = signs.layout_of(self._ring.occupants, size, plan.text_scale, regrouping.before)
-            swerve = 4 * glide * (1 - glide)
-            offsets = [
-                (glide * dx + swerve * aside_x, glide * dy + swerve * aside_y)
-                for (dx, dy), (aside_x, aside_y) in signs.glides(plan, before)
-            ]
         return replace(
             self._still,
-            servers=tuple(self._servers(time_us, clock, offsets, _TIMER_STEPS * reduced_motion)),
+            servers=tuple(self._servers(time_us, _TIMER_STEPS * reduced_motion)),
             curves=self._curves,
             losses=tuple(
                 loss.clear_of(tokens) if self._is_still else loss for loss in self._losses
@@ -105,15 +93,14 @@ class RingScene:
             fields=fields,
             dots=dots,
             tokens=tokens,
-            opacity=(1 - glide) ** 3,
             has_changing_tokens=sizes.is_changing,
         )
 
     def _messages(
-        self, time_us: float, steps: int, clock: MotionClock, sizes: TokenSizes
+        self, time_us: float, steps: int, sizes: TokenSizes
     ) -> tuple[Dots, tuple[MessageSign, ...]]:
         """Return the dots and the tokens, with their sizes and their swerves at a time."""
-        faces = sizes.faces(self._tokens, self._small, clock)
+        faces = sizes.faces(self._tokens, self._small)
         offsets = swerves(self._oncoming, faces, time_us, steps)
         tokens = [
             trajectory.sign(
@@ -175,22 +162,15 @@ class RingScene:
                 self._curves = tuple([curve_sign(plan, look) for look in looks])
                 break
 
-    def _servers(
-        self, time_us: float, clock: MotionClock, offsets: list[signs.Offset] | None, steps: int
-    ) -> Iterator[ServerSign]:
-        every = zip(self._still.servers, self._ring.servers, self._ring.timers, strict=True)
-        for at, (sign, server, running) in enumerate(every):
-            timer, crown, (dx, dy) = None, sign.crown, offsets[at] if offsets else (0, 0)
+    def _servers(self, time_us: float, steps: int) -> Iterator[ServerSign]:
+        for sign, running in zip(self._still.servers, self._ring.timers, strict=True):
+            timer = None
             if running:
                 start_us, end_us = running
                 span = end_us - start_us
                 timer = max(0.0, min(1.0, (end_us - time_us) / span)) if span > 0 else 0.0
                 timer = round(timer * steps) / steps if steps else timer
-            if server.election and (rest := clock.remaining(server.election.start)):
-                from_x, from_y = signs.crown_offset(self._still.plan, server, sign)
-                crown = rest * from_x, rest * from_y
-            x, y = sign.x + dx, sign.y + dy
-            yield ServerSign(sign.id, sign.face, x, y, sign.words, timer, crown)
+            yield ServerSign(sign.id, sign.face, sign.x, sign.y, sign.words, timer)
 
 
 def _with_faint(trajectories: Sequence[Trajectory], faint: Set[int]) -> list[Trajectory]:

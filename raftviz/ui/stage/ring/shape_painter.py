@@ -2,19 +2,10 @@
 
 from PySide6.QtGui import QPainter
 
-from raftviz.ui.base.theme.primitive_painter import QtTypeface, paint_primitives
+from raftviz.ui.base.theme.primitive_painter import paint_placed
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.stage.ring.shapes import Placed, whole
-
-
-def paint_placed(p: QPainter, placed: Placed, theme: Theme, family: str) -> None:
-    """Paint a shape at its position."""
-    shape, x, y = placed
-    p.save()
-    p.translate(x - shape.center[0], y - shape.center[1])
-    paint_primitives(p, shape.draw(theme, QtTypeface(family)))
-    p.restore()
+from raftviz.ui.stage.ring.shapes import whole
 
 
 def paint_diagram(p: QPainter, picture: ClusterPicture, theme: Theme, family: str) -> None:

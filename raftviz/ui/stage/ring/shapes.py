@@ -7,7 +7,7 @@ the same symbols.
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from functools import lru_cache, partial
 from math import atan2, cos, pi, sin
-from typing import Literal, NamedTuple
+from typing import Literal
 
 from raftviz.core.session.selection import Picked
 from raftviz.ui.base.theme import cluster_symbols
@@ -16,13 +16,13 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
-    Point,
     Typeface,
     arc,
     circle,
     round_stroke,
     rounded,
 )
+from raftviz.ui.base.theme.shape import Draw, Placed, Shape
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.bug_badge import draw_rules_mark
 from raftviz.ui.stage.ring import glyphs, link_glyphs, message_glyphs, symbol_data
@@ -43,36 +43,17 @@ from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign, Sign
 _HEADINGS = 120
 """The number of directions in which the nose of a token can point."""
 
-Draw = Callable[[Theme, Typeface], Drawing]
-
-
-class Shape(NamedTuple):
-    """A symbol and its size. Shapes with the same ``key`` look the same.
-
-    ``about`` describes it in words. ``center`` is the point of the drawing that is the center of the symbol.
-    """
-
-    key: Hashable
-    wide: float
-    high: float
-    draw: Draw
-    about: str = ""
-    center: Point = (0, 0)
-
-
-Placed = tuple[Shape, float, float]
-"""A shape and the position of its center."""
-
 
 @lru_cache(maxsize=256)
-def _disc(face: ServerFace) -> Shape:
+def disc(face: ServerFace) -> Shape:
+    """Return the shape of a server."""
     side = 2 * (face.radius + (13 if face.form == "crashed" else 8 if face.is_broken else 4))
     return Shape(face, side, side, lambda *look: glyphs.server(face, *look))
 
 
 def server(sign: ServerSign) -> Placed:
     """Return a server without its timer and its crown."""
-    return _disc(sign.face), sign.x, sign.y
+    return disc(sign.face), sign.x, sign.y
 
 
 def crown(sign: ServerSign) -> Placed:
@@ -83,19 +64,25 @@ def crown(sign: ServerSign) -> Placed:
         yield cluster_symbols.crown((0, 0), half, theme)
 
     shape = Shape(("crown", half), 2.2 * half + 2, 1.6 * half + 2, draw)
-    return shape, sign.x + sign.crown[0], sign.y + sign.crown[1] + face.crown_y
+    return shape, sign.x, sign.y + face.crown_y
+
+
+def tally(sign: symbol_data.TallySign) -> Placed:
+    """Return a tally without its tail and its labels."""
+    form, rows = sign.form, sign.tally.rows
+    slots = [(row.names if form.has_names else len(row.names), row.empty) for row in rows]
+    key = "tally", form, sign.color, sign.tally.hides_need, *slots
+    return _placed(sign.box.grown(2, 2), key, partial(glyphs.tally, sign))
 
 
 def tallies(signs: Sequence[symbol_data.TallySign]) -> Iterator[Placed]:
     """Yield tallies. The labels are separate shapes, so that all entries share the drawings of the slots."""
     for sign in signs:
         form, rows, (x, y) = sign.form, sign.tally.rows, sign.box.at(0.5, 0.5)
-        slots = [(row.names if form.has_names else len(row.names), row.empty) for row in rows]
-        key = "tally", form, sign.color, sign.tally.hides_need, *slots
         if tail := sign.tail:
             draw_tail = partial(glyphs.tally_tail, tail, sign.color)
             yield _in_place(tail.box.grown(7, 7), ("tail", tail, sign.color), draw_tail)
-        yield _placed(sign.box.grown(2, 2), key, partial(glyphs.tally, sign))
+        yield tally(sign)
         stacked = [sign.tally.label, sign.tally.qualifier]
         labels = stacked if form.label_lines > 1 else [row.label for row in rows]
         for at, label in enumerate(labels if form.label_width else ()):

@@ -9,8 +9,7 @@ from functools import lru_cache
 
 from msgspec.structs import replace
 
-from raftviz.core.sim.units import NEVER
-from raftviz.ui.stage.model.motion import MotionClock
+from raftviz.ui.stage.motion.gestures import SHRINK_MS
 from raftviz.ui.stage.ring.message_data import MessageFace, Trajectory
 
 MOST_WITH_WORDS = 8
@@ -18,9 +17,6 @@ MOST_WITH_WORDS = 8
 
 _SIZES = 24
 """The number of steps between a token with words and a small one. Each size needs an image."""
-
-_SPEED = 2.0
-"""Shrinking is this many times as fast as the other motions."""
 
 
 def small_tokens(trajectories: Sequence[Trajectory], kept: Set[int]) -> set[int]:
@@ -35,19 +31,22 @@ class TokenSizes:
 
     def __init__(self) -> None:
         self._shrunk: dict[int, float] = {}
-        self._clock = MotionClock()
+        self._real_ms: float | None = None
+        self._step = 1.0
         self.is_changing = False
         """Whether a token has not reached its size yet."""
 
-    def faces(
-        self, trajectories: Sequence[Trajectory], small: Set[int], clock: MotionClock
-    ) -> dict[int, MessageFace]:
-        """Advance to a frame, and return the faces of the tokens that lack their full size, by their ids."""
-        before, self._clock = self._clock, clock
-        passed = abs(clock.time_us - before.time_us) / clock.duration_us
-        step = _SPEED * (passed + max(0.0, clock.rest - before.rest))
-        if clock.settled == NEVER or clock.rest >= 1:
-            step = 1.0
+    def advance(self, real_ms: float | None) -> None:
+        """Go to the real time of a frame. With None, each token gets its size at once."""
+        before, self._real_ms = self._real_ms, real_ms
+        if real_ms is None or before is None:
+            self._step = 1.0
+        else:  # A change begins with this frame, however long ago the last one was.
+            self._step = (real_ms - before) / SHRINK_MS if self.is_changing else 0.0
+
+    def faces(self, trajectories: Sequence[Trajectory], small: Set[int]) -> dict[int, MessageFace]:
+        """Return the faces of the tokens that lack their full size in the present frame, by their ids."""
+        step = self._step
         old, self._shrunk, self.is_changing, faces = self._shrunk, {}, False, {}
         for trajectory in trajectories:
             goal = float(trajectory.flight_id in small)

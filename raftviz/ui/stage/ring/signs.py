@@ -4,12 +4,11 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from raftviz.core.sim.host import Status
-from raftviz.ui.base.theme.geometry import LineSegment, text_width
+from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.short_terms import short_terms
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring import RingOccupants, RingState
-from raftviz.ui.stage.model.ring_order import Order
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.label_layout import with_server_labels
 from raftviz.ui.stage.ring.layout import layout, reserved_layout
@@ -26,15 +25,11 @@ from raftviz.ui.stage.ring.symbol_data import (
 
 _CANDIDATES = ("candidate", "pre-candidate")
 
-Offset = tuple[float, float]
 
-
-def layout_of(
-    occupants: RingOccupants, size: tuple[float, float], text_scale: float, order: Order = ()
-) -> RingLayout:
-    """Return the layout of a ring. ``order`` can replace the order of its servers, and omits the tear."""
+def layout_of(occupants: RingOccupants, size: tuple[float, float], text_scale: float) -> RingLayout:
+    """Return the layout of a ring."""
     clients, reserved = occupants.clients, occupants.reserved
-    groups, order = () if order else occupants.groups, order or occupants.order
+    groups, order = occupants.groups, occupants.order
     addresses = occupants.servers, tuple([client.id for client in clients])
     if reserved:
         plan = reserved_layout(size, *addresses, text_scale, groups, reserved, order=order)
@@ -97,24 +92,6 @@ def _lines(plan: RingLayout, server: ServerState, *, is_own: bool) -> tuple[str,
         if widest <= most and room >= 0.85 + 0.55 * len(lines):
             return lines
     return ()
-
-
-def crown_offset(plan: RingLayout, server: ServerState, sign: ServerSign) -> Offset:
-    """Return from where a crown arrives: from the curve of the deciding vote, or else from above."""
-    voter = server.election.voter if server.election else 0
-    if voter not in plan.servers or voter == server.id:
-        return 0.0, -plan.radius
-    x, y = curve_of(plan, voter, server.id).at(0.9)
-    return x - sign.x, y - sign.y - sign.face.crown_y
-
-
-def glides(plan: RingLayout, before: RingLayout) -> Iterator[tuple[Offset, Offset]]:
-    """Yield from where each server glides to its place, and how far it swerves to pass an oncoming one."""
-    for server in plan.servers:
-        way = LineSegment(*plan.center(server), *before.center(server))
-        # Only one of the two swerves, to the inside, because the ring fills the diagram.
-        (dx, dy), aside = way.direction, 2 * plan.radius * (way.side(plan.ring.x, plan.ring.y) <= 0)
-        yield (way.x2 - way.x1, way.y2 - way.y1), (aside * dy, -aside * dx)
 
 
 def client_sign(plan: RingLayout, client: ClientState, *, offers_retry: bool = False) -> ClientSign:

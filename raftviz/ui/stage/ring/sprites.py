@@ -14,11 +14,11 @@ import shiboken6
 from PySide6.QtCore import QPointF, QRectF, Qt
 from PySide6.QtGui import QPainter, QPixmap
 
+from raftviz.ui.base.theme.primitive_painter import paint_placed
+from raftviz.ui.base.theme.shape import Shape
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.message_data import Dots, MessageFace, MessageLook, Trajectory
-from raftviz.ui.stage.ring.shape_painter import paint_placed
-from raftviz.ui.stage.ring.shapes import Shape
 from raftviz.ui.stage.ring.symbol_data import ServerSign
 
 _Fragment = QPainter.PixmapFragment

@@ -97,8 +97,7 @@ class ServerFace(msgspec.Struct, frozen=True, gc=False):
 class ServerSign(Sign):
     """A server in the diagram. ``words`` say its role and its term.
 
-    ``timer`` is the remaining fraction of its timer, from 1 to 0, or None. While the leader's crown
-    moves to the server, ``crown`` is the offset from its final position.
+    ``timer`` is the remaining fraction of its timer, from 1 to 0, or None.
     """
 
     id: int
@@ -107,7 +106,6 @@ class ServerSign(Sign):
     y: float
     words: str = ""
     timer: float | None = None
-    crown: tuple[float, float] = (0.0, 0.0)
 
     @property
     def radius(self) -> float:

@@ -25,7 +25,7 @@ class ConsoleStage(QWidget):
         super().__init__()
         self._context, controller = context, context.controller
         self.stage = stage = Stage()
-        stage.rests_slowly = context.get(Stage).rests_slowly
+        stage.motion.source = context.get(Stage).motion.source
         stage.set_theme(theme)
         stage.set_reduced_motion(reduced=context.preferences.reduced_motion)
         column_layout(self, stage, margins=0)

@@ -73,7 +73,7 @@ class HomeCluster(QWidget):
         self._waiting = ""
         """Why passengers still wait, or an empty text."""
         self.stage = stage = Stage()
-        stage.rests_slowly, stage.logs_share = True, _LOGS_SHARE
+        stage.motion.source, stage.logs_share = controller, _LOGS_SHARE
         stage.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
         self.sentence = text_label()
         self.sentence.setAlignment(Qt.AlignmentFlag.AlignVCenter)

@@ -20,6 +20,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
+from raftviz.ui.base.session.player import SessionPlayer
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
 from raftviz.ui.base.theme.theme import Theme
@@ -44,13 +45,17 @@ class AnimationPicture(QWidget):
     The text size in the image depends only on the theme, not on the text size in the window.
     """
 
-    def __init__(self, size: tuple[int, int], theme: Theme) -> None:
+    def __init__(
+        self, size: tuple[int, int], theme: Theme, source: SessionPlayer | None = None
+    ) -> None:
+        """With the ``source`` of a run and of its real time, the stage has motions."""
         super().__init__()
         palette = palette_of(theme)
         palette.setColor(QPalette.ColorRole.Window, QColor(theme.surface))
         self.setPalette(palette)
         self.setStyleSheet(sheet_of(theme))
         self._stage, self._why = Stage(), CaptionWidget()
+        self._stage.motion.source = source
         self._why.hide_link()
         self._stage.set_theme(theme)
         self._stage.set_text_scale(theme.text_scale)
@@ -77,6 +82,7 @@ class AnimationPicture(QWidget):
         is_last: bool = False,
     ) -> "Pixels":
         """Return the pixels of a frame. The last one stays for a while, so its motions have ended."""
+        self._stage.motion.is_reduced = is_last
         self._stage.set_playing(playing=not is_last)
         self.show_moment(moment, caption, violations)
         image = QImage(self.size(), QImage.Format.Format_RGB32)
@@ -152,11 +158,13 @@ class AnimationExport:
         # ``CaptionEvent`` keeps each explanation visible for some time, but only during playback. So
         # start playback, at a fixed speed, which has no auto-pauses.
         session.playback.playing, session.playback.speed = True, SPEEDS[0]
-        picture = AnimationPicture(self._size, self._theme)
+        real_s = 0.0
+        picture = AnimationPicture(self._size, self._theme, SessionPlayer(session, lambda: real_s))
         try:
             for number, time_us in enumerate(self._times, start=1):
                 session.restore_cursor(Cursor(branch, branch.count_at(time_us), time_us))
-                caption_event.follow(session, number * FRAME_MS / 1_000)
+                real_s = number * FRAME_MS / 1_000
+                caption_event.follow(session, real_s)
                 explained = caption_event.moment(session)
                 if self._tells_waves and session.tells_waves:
                     caption = shown_caption(session, explained)

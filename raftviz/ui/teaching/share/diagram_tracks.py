@@ -4,15 +4,16 @@ Everything derives from the ``StageState``: a layer gets a new list of symbols w
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from functools import lru_cache
+
+from msgspec.structs import replace
 
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.session.stretch import Stretch
-from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
-from raftviz.ui.stage.model.motion import Start
 from raftviz.ui.stage.model.ring import (
     RingState,
     ring_occupants,
@@ -23,21 +24,20 @@ from raftviz.ui.stage.model.ring import (
 )
 from raftviz.ui.stage.model.servers import ServerState, timer_of
 from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.motion.cues import Cue
 from raftviz.ui.stage.ring import shapes, signs
 from raftviz.ui.stage.ring.group_areas import groups_sign
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.link_glyphs import UNDER_MAJORITY
+from raftviz.ui.stage.ring.motions import ring_motions, tally_id
+from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import still_parts
 from raftviz.ui.stage.ring.tally_layout import tally_signs, waiting_links
 from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
 from raftviz.ui.teaching.share.drawings import Table, ValueTrack
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
+from raftviz.ui.teaching.share.motion_tracks import MotionTrack, page_id
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
-
-
-def start_on_page(start: Start, first: Moment) -> tuple[int, int]:
-    """Return the number of events and the time from a page's ``first`` moment to a motion's start."""
-    return start.number + 1 - first.count, start.time_us - first.time_us
 
 
 class DiagramTracks:
@@ -61,6 +61,8 @@ class DiagramTracks:
         """The symbols of idle links, which the page paints fainter under a majority."""
         self._hosts: Mapping[int, Host] = {}
         self._argument: MajorityArgument | None = None
+        self._motions = MotionTrack(symbols)
+        self._picture = lru_cache(maxsize=2)(self._still_picture)
         self.messages = MessageTracks(symbols, stretch, self.kinds)
 
     @property
@@ -73,6 +75,7 @@ class DiagramTracks:
             "idleLinks": sorted(self._idle_links),
             "underMajority": UNDER_MAJORITY,
             "timers": [*self._timers.values()],
+            "motions": self._motions.data,
             **self.messages.data,
         }
 
@@ -103,6 +106,20 @@ class DiagramTracks:
             planned.append((count, self._plan, state, subject))
         self.messages.observe(planned)
 
+    def observe_motions(
+        self, count: int, before: StageState, state: StageState, cues: Sequence[Cue]
+    ) -> None:
+        """Add the motions of an event that has been observed."""
+        old = self._picture(before)
+        for lost in [cue.lost for cue in cues if cue.lost]:
+            old = replace(old, tokens=self.messages.last_signs(lost))
+        motions = ring_motions(self._symbols.typeface, old, self._picture(state), cues)
+        self._motions.observe(count, motions)
+
+    def _still_picture(self, state: StageState) -> ClusterPicture:
+        ring = ring_state(state)
+        return still_parts(signs.layout_of(ring.occupants, self._size, self._text_scale), ring)
+
     def groups(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol of the two groups with which a sentence argues, or None."""
         if subject.argument is None or not shows_groups(state, subject.argument):
@@ -124,7 +141,6 @@ class DiagramTracks:
         ground = plan, state.backdrop, state.sides, network, state.clients if plan.sides else ()
         self._observe("ground", count, ground, self._ground, state)
         self._observe("sideWords", count, ground, self._side_words, state)
-        self._observe("glides", count, (plan, state.backdrop), self._glide, state)
         self._observe("clients", count, (plan, state.clients), self._clients, state)
         self._observe("servers", count, (plan, state.servers), self._servers, state)
         return plan
@@ -162,15 +178,6 @@ class DiagramTracks:
     def _side_words(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         return map(self._symbols.spot, shapes.side_captions(still_parts(plan, ring_state(state))))
 
-    def _glide(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        """Return the start of the last glide, and then from where each server has come."""
-        if (regrouping := state.backdrop.regrouping) is None:
-            return ()
-        before = signs.layout_of(
-            ring_occupants(state), self._size, self._text_scale, regrouping.before
-        )
-        return start_on_page(regrouping.start, self._start), *signs.glides(plan, before)
-
     def _clients(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         """Yield the address, the symbol and the outline of each client."""
         for client in shown_clients(state):
@@ -179,9 +186,12 @@ class DiagramTracks:
             yield client.id, spot(shapes.client(sign)), spot(shapes.outline(sign))
 
     def _tallies(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
-        if tallies := tally_signs(plan, state.tallies, state.servers, state.clients):
+        """Yield the parts of the tallies. The part with the slots has an identity."""
+        for sign in tally_signs(plan, state.tallies, state.servers, state.clients):
             self.kinds.add("tally")
-        return map(self._symbols.spot, shapes.tallies(tallies))
+            slots = self._symbols.spot(shapes.tally(sign))
+            for spot in map(self._symbols.spot, shapes.tallies([sign])):
+                yield (*spot, "", page_id(tally_id(sign))) if spot == slots else spot
 
     def _servers(self, plan: RingLayout, state: StageState) -> Iterable[Hashable]:
         ring = ring_state(state)
@@ -190,16 +200,13 @@ class DiagramTracks:
 
     def _server(self, plan: RingLayout, ring: RingState, server: ServerState) -> Hashable:
         """Return a server's address, disc, outline, timer and crown."""
-        sign, symbols, crown = signs.server_sign(plan, ring, server), self._symbols, None
+        sign, symbols = signs.server_sign(plan, ring, server), self._symbols
         (disc, x, y), (radius, arc, knob) = shapes.server(sign), shapes.timer(sign.face)
         about = f"{server.name}: {server.words}" if server.words else server.name
-        if sign.face.has_crown:
-            start = server.election and start_on_page(server.election.start, self._start)
-            crown = symbols.spot(shapes.crown(sign)), start, signs.crown_offset(plan, server, sign)
         return (
             server.id,
             symbols.spot((disc._replace(key=(disc.key, about), about=about), x, y)),
             symbols.spot(shapes.outline(sign)),
             (*symbols.spot((arc, x, y)), symbols.number(knob), radius),
-            crown,
+            symbols.spot(shapes.crown(sign)) if sign.face.has_crown else None,
         )

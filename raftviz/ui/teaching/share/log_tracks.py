@@ -6,7 +6,7 @@ after the previous event, and rows with equal entries are arranged only once.
 
 import re
 from collections import defaultdict
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from functools import lru_cache
 
 from msgspec.structs import replace
@@ -23,12 +23,14 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.base.theme.tile_shape import Commitment
 from raftviz.ui.stage.layout import StageLayout
+from raftviz.ui.stage.logs.card_picture import CardPicture
 from raftviz.ui.stage.logs.columns import Column
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogGrid, LogsRoom
 from raftviz.ui.stage.logs.headings import committed_tiles
 from raftviz.ui.stage.logs.layout import grid_basis, grid_for
 from raftviz.ui.stage.logs.marks import OUTLINE, card_outline
+from raftviz.ui.stage.logs.motions import card_motions
 from raftviz.ui.stage.logs.pieces import (
     BAND_LABEL,
     SUBJECT,
@@ -46,13 +48,16 @@ from raftviz.ui.stage.logs.pieces import (
     ScenePart,
     SessionsLook,
 )
-from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene
+from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene, scene_pieces
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.read_flags import answers_read
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBody, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState
+from raftviz.ui.stage.motion.cues import Cue
 from raftviz.ui.teaching.help.legend_model import kinds_of_piece
 from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
+from raftviz.ui.teaching.share.motion_tracks import MotionTrack
+from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 
 EARLIER_ENTRIES = 200
 """The maximum number of log entries from the time before its start that a page shows in each log."""
@@ -81,6 +86,8 @@ class LogTracks:
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._last_grid: tuple[object, LogGrid] | None = None
+        self._scene: LogsScene | None = None
+        self._motions = MotionTrack(ShapeSymbols(drawings, family))
         self._builder = RowBuilder()
         self._basis: tuple[object, ...] = ()
         self._first = 0
@@ -120,6 +127,7 @@ class LogTracks:
             "around": [*self._around.values()],
             **{name: tracks[name] for name in ("places", "views", "whiteboard", "band")},
             "committed": self._committed_cells,
+            "motions": self._motions.data,
             "rows": {
                 server: {
                     "name": naming.name(server),
@@ -130,8 +138,12 @@ class LogTracks:
             },
         }
 
-    def observe(self, steps: Iterable[tuple[int, StageState, SentenceSubject]]) -> None:
-        """Add the logs of the next states. Each step begins with its number of events in the page."""
+    def observe(
+        self,
+        steps: Iterable[tuple[int, StageState, SentenceSubject]],
+        cues: Mapping[int, Sequence[Cue]] = {},
+    ) -> None:
+        """Add the logs of the next states. Each step begins with its number of events, by which it finds its cues."""
         # Separate loops are faster, because the code of each one stays in the processor's cache.
         tables, before = {}, self._table
         for count, state, subject in steps:
@@ -147,14 +159,28 @@ class LogTracks:
                 continue
             table = logs_table(state, subject, builder=self._builder)
             self._tracks["whiteboard"].observe(count, int(state.is_whiteboard))
-            if table != before:
+            if table != before or count in cues:
                 tables[count] = table
             before = table
         grids = [*map(self._grid_for, tables.values())]
         scenes = [*map(logs_scene, tables.values(), grids)]
         for (count, table), grid, scene in zip(tables.items(), grids, scenes, strict=True):
+            self._observe_motions(count, scene, grid, cues.get(count, ()))
             self._observe_table(count, table, grid, scene)
         self._table = before
+
+    def _observe_motions(
+        self, count: int, scene: LogsScene, grid: LogGrid, cues: Sequence[Cue]
+    ) -> None:
+        before, self._scene = self._scene, scene
+        if before is None or self._grid is None:
+            return
+        has_other_columns = grid.shape.columns != self._grid.shape.columns
+        if cues or has_other_columns:
+            servers = None if has_other_columns else {cue.part for cue in cues}
+            old = CardPicture(scene_pieces(before, servers), self._grid, self._typeface)
+            new = CardPicture(scene_pieces(scene, servers), grid, self._typeface)
+            self._motions.observe(count, card_motions(old, new, cues))
 
     def _grid_for(self, table: LogsTable) -> LogGrid:
         basis = grid_basis(table)
@@ -282,10 +308,12 @@ class LogTracks:
         )
 
     def _new_spot(self, piece: Piece) -> tuple[object, ...]:
-        """Return the symbol and the position of a piece, followed by the index of a tile."""
+        """Return the symbol and the position of a piece, followed by the index of a tile, and its identity."""
         (x, y, wide, high), entry = piece.box, piece.entry
         spot = self._shown(piece.look, wide, high, entry), round(x, 1), round(y, 1)
-        return (*spot, entry.index) if entry else spot
+        if piece.id is None:
+            return spot
+        return *spot, entry.index if entry else 0, f"{piece.id.kind} {piece.id.column}"
 
     def _shown_symbol(self, look: Look, wide: float, high: float, entry: Entry | None) -> int:
         self.kinds.update(kinds_of_piece(look))

@@ -7,6 +7,7 @@ from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.model.messages import (
+    LostMessage,
     faint_messages,
     lost_message,
     needs_all_words,
@@ -18,7 +19,7 @@ from raftviz.ui.stage.ring import message_layout, shapes
 from raftviz.ui.stage.ring.course_search import best_course
 from raftviz.ui.stage.ring.layout_types import RingLayout
 from raftviz.ui.stage.ring.link_curves import is_on_link
-from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, Trajectory
+from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageSign, Trajectory
 from raftviz.ui.stage.ring.message_fields import fields_sign
 from raftviz.ui.stage.ring.message_glyphs import curve_pen, drawn_part, line_color, nose_reach
 from raftviz.ui.stage.ring.passing import MOST_PASSING
@@ -84,6 +85,11 @@ class MessageTracks:
         return sorted(
             row for number in subject.messages or () for row in self._rows.get(number, ())
         )
+
+    def last_signs(self, lost: LostMessage) -> tuple[MessageSign, ...]:
+        """Return the token of a message at the time of its loss, if the page has shown it."""
+        rows = self._rows.get(lost.message.id, [])[-1:]
+        return tuple(self._trajectories[row][0].sign(lost.time_us) for row in rows)
 
     def fields(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol with the fields of the message that a resting caption is about, or None."""

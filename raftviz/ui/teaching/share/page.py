@@ -56,7 +56,8 @@ from raftviz.ui.base.theme.primitives import Drawing
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
-from raftviz.ui.stage.model.motion import REST_MS
+from raftviz.ui.stage.motion.director import TOO_FAST
+from raftviz.ui.stage.motion.gestures import AT_REST, SHRINK_MS
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
@@ -87,7 +88,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_SCRIPTS = "passages", "picture_stage", "wrong_decision", "case"
+_SCRIPTS = "motion", "passages", "picture_stage", "wrong_decision", "case"
 
 _AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
@@ -146,7 +147,7 @@ class PageExport:
             "levels": {level.name: level.value for level in Notability},
             "hold": CAPTION_STAYS_S,
             "reading": (WORDS_PER_S, GLANCE_S, LEAST_AUTO_PAUSE_S, SILENT_AUTO_PAUSE_S),
-            "rest": REST_MS,
+            "motion": {"rest": AT_REST._asdict(), "shrink": SHRINK_MS, "tooFast": float(TOO_FAST)},
             "plainWeight": Priority.DETAIL,
             **self._pictures.data,
         }

@@ -2,7 +2,7 @@
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
-from raftviz.ui.stage.ring.shapes import Placed, Shape
+from raftviz.ui.base.theme.shape import Placed, Shape
 from raftviz.ui.teaching.share.drawings import Drawings
 
 
@@ -10,14 +10,14 @@ class ShapeSymbols:
     """Gives each shape the number of its symbol."""
 
     def __init__(self, drawings: Drawings, family: str) -> None:
-        self._drawings, self._typeface = drawings, QtTypeface(family)
+        self._drawings, self.typeface = drawings, QtTypeface(family)
 
     def number(self, shape: Shape) -> int:
         """Return the number of the symbol for a shape."""
         return self._drawings.known(shape.key) or self._drawings.symbol(
             shape.key,
             Box.around(*shape.center, shape.wide / 2, shape.high / 2),
-            lambda theme: shape.draw(theme, self._typeface),
+            lambda theme: shape.draw(theme, self.typeface),
             shape.about,
         )
 

@@ -5,13 +5,13 @@ from collections.abc import Generator, Iterable, Mapping, Sequence
 from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.explain.events.subject import SentenceSubject, milestone_subject, subject_of
 from raftviz.core.properties.properties import Violation
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.moves import rests
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.model.state import StageState, quieted, stage_state, without_bug_badge
+from raftviz.ui.stage.motion.cues import cues_between, is_continuous
 from raftviz.ui.stage.ring.frames import beside_ring
 from raftviz.ui.teaching.share.diagram_tracks import DiagramTracks
 from raftviz.ui.teaching.share.drawings import Drawings, ValueTrack
@@ -52,6 +52,7 @@ class StageTracks:
         """For each count in the last call of ``observing``, the subjects of its event and of the logs."""
         self._subjects = ValueTrack()
         self._state: StageState | None = None
+        self._shown_state: StageState | None = None
         self._violations: tuple[Violation, ...] = ()
         self._told_subject: SentenceSubject | None = None
 
@@ -60,7 +61,6 @@ class StageTracks:
         """The tracks, as the script of the page reads them."""
         return {
             "subjects": self._subjects,
-            "motion": motion_us(self._stretch.history.settings),
             "diagram": self.diagram.data,
             "logs": self._logs.data,
         }
@@ -86,16 +86,21 @@ class StageTracks:
         self, moments: Iterable[Moment], violations: Mapping[int, Sequence[Violation]]
     ) -> Generator[None, None, list[StageState]]:
         """Add the next moments, and return their states. ``violations`` has those of each moment's count."""
-        start, steps = self._stretch.start.count, []
+        start, steps, cued = self._stretch.start.count, [], {}
         for moment in moments:
             count = moment.count
             if violated := violations.get(count, ()):
                 self._violations += tuple(violated)
+            before = self._shown_state
             state = self._state = stage_state(moment, self._violations, before=self._state)
             if not self.has_bug_badge:
                 state = without_bug_badge(state)
             if self.is_quiet:
                 state = quieted(state)
+            self._shown_state = state
+            is_next = before and is_continuous(before.moment, state.moment)
+            if before and is_next and (cues := [*cues_between(before, state)]):
+                cued[count - start] = before, state, cues
             if state.is_whiteboard and rests(moment):
                 caption = caption_at(moment, self._stretch.cursor.milestones)
                 self._told_subject = subject = caption.subject
@@ -111,9 +116,12 @@ class StageTracks:
         self.observed_subjects = {start + count: (own, told) for count, _, own, told in steps}
         yield
         self.diagram.observe([(count, state, subject) for count, state, subject, _ in steps])
+        for count, event in cued.items():
+            self.diagram.observe_motions(count, *event)
         yield
         self._logs.observe(
-            [(count, beside_ring(state, *self._ring), told) for count, state, _, told in steps]
+            [(count, beside_ring(state, *self._ring), told) for count, state, _, told in steps],
+            {count: cues for count, (_, _, cues) in cued.items()},
         )
         return [step[1] for step in steps]
 

@@ -4,6 +4,7 @@ from functools import partial
 from itertools import pairwise
 
 from raftviz.core.sim.units import duration_words
+from raftviz.ui.base.theme import cluster_symbols
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import (
     Drawing,
@@ -18,7 +19,6 @@ from raftviz.ui.base.theme.theme import blend
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.layout.frame import LINE_HEIGHT, TITLE_SCALE, text_start
-from raftviz.ui.stage.ring import glyphs
 
 _TIME = "time →"
 IN_BOTH = "gray: in both runs"
@@ -41,9 +41,9 @@ class FrameDrawing(PanelDrawing):
         if scope.heading.tone:
             at = font, row.y + row.h / 2
             sign = (
-                glyphs.tick(0.7 * font, at)
+                cluster_symbols.tick(0.7 * font, at)
                 if scope.heading.tone == "good"
-                else glyphs.cross(0.3 * font, at)
+                else cluster_symbols.cross(0.3 * font, at)
             )
             yield Figure(sign, round_stroke(color, 0.16 * font))
         write = partial(self._sizes.typeface.in_box, size=font * TITLE_SCALE, bold=True, align=-1)

@@ -25,7 +25,7 @@ from raftviz.ui.stage.diagram.events.marks import ELECTIONS, WITH_SYMBOL
 from raftviz.ui.stage.diagram.events.model import SHORTFALL, TILE_FORMS, LaneNote, LaneSign
 from raftviz.ui.stage.diagram.layout.placement import PlacedArrow
 from raftviz.ui.stage.diagram.layout.sizes import NUMBER_WIDTH, DiagramSizes
-from raftviz.ui.stage.ring import glyphs, message_glyphs
+from raftviz.ui.stage.ring import message_glyphs
 
 _BOLT = ((0.2, -0.7), (-0.4, 0.12), (-0.04, 0.12), (-0.2, 0.7), (0.4, -0.12), (0.04, -0.12))
 
@@ -157,7 +157,9 @@ def _symbol(sign: LaneSign, box: Box, theme: Theme, sizes: DiagramSizes) -> Draw
         yield from cluster_symbols.padlock(center, 1.15 * radius, colors.on_solid)
     elif sign.kind is Kind.KNOWN_COMMIT:
         yield Figure(oval(box), fill=theme.surface)
-        yield Figure(glyphs.tick(1.25 * radius, center), replace(stroke, width=0.16 * sizes.font))
+        yield Figure(
+            cluster_symbols.tick(1.25 * radius, center), replace(stroke, width=0.16 * sizes.font)
+        )
     elif sign.kind is SHORTFALL:
         yield Figure(oval(box.grown(0.5, 0.5)), stroke, theme.surface)
     elif sign.kind in SAVES:
@@ -187,7 +189,7 @@ def halo(box: Box, color: str, theme: Theme, *, is_round: bool = False) -> Figur
 
 def cross(at: Point, theme: Theme, font: float) -> Figure:
     """Return the end of a lost message."""
-    return Figure(glyphs.cross(0.25 * font, at), round_stroke(theme.text, 0.15 * font))
+    return Figure(cluster_symbols.cross(0.25 * font, at), round_stroke(theme.text, 0.15 * font))
 
 
 def arrow_head(start: Point, tip: Point, color: str, font: float) -> Figure:

@@ -35,6 +35,7 @@ from raftviz.ui.stage.model.cards.offers import (
     button_width,
 )
 from raftviz.ui.stage.model.cards.table import LogsTable
+from raftviz.ui.stage.motion.piece_id import PieceId
 
 _BUTTONS = (4.2, 5.8, MENU_BUTTON)
 """The widths of the three buttons of a row, as multiples of the text size."""
@@ -223,7 +224,9 @@ class MoveOffers:
             if offer == pointed and isinstance(look, CapsuleLook) and look.kind != "link":
                 look = attrs.evolve(look, kind="pointed")
             if look and (not offer.is_quiet or offer.server == row):
-                yield Piece(look, offer.box)
+                is_slot = isinstance(offer.look, CapsuleLook) and offer.look.kind == "slot"
+                name = PieceId("slot", owner=offer.server) if is_slot else None
+                yield Piece(look, offer.box, id=name)
         for server, indexes in preview.items():
             for index in filter(indexes.__contains__, self.grid.indexes):
                 if box := self.grid.cell(index, self._rows[server]):
