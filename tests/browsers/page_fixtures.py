@@ -2,13 +2,11 @@
 
 from collections.abc import Iterator
 
-import attrs
 import pytest
 
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
-from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.page import STAGE
 from tests.browsers.browser import BROWSERS, LAPTOP, Browser
@@ -43,9 +41,9 @@ def browser(started: Browser) -> Browser:
     return started
 
 
-def frame_of(session, clock: MotionClock = AT_REST) -> StageFrame:
+def frame_of(session) -> StageFrame:
     subject = shown_caption(session, session.told_moment).subject
-    return attrs.evolve(still_frame(session.moment, subject=subject), clock=clock)
+    return still_frame(session.moment, subject=subject)
 
 
 def message_description(sign) -> str:

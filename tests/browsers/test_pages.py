@@ -28,7 +28,6 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.motion import REST_MS, MotionClock
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.teaching.share.page import TEXT_SCALE

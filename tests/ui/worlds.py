@@ -17,7 +17,6 @@ from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
 from raftviz.ui.stage.model.cards.notes import facts_of, note_of
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.motion import AT_REST, MotionClock
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import RingPictures
@@ -68,11 +67,10 @@ def frame_at(
     violations: tuple[Violation, ...] = (),
     *,
     subject: SentenceSubject = NO_SUBJECT,
-    clock: MotionClock = AT_REST,
     is_still: bool = True,
 ) -> StageFrame:
     """Return the frame of the stage for a moment."""
-    return StageFrame(stage_state(moment, violations), moment.time_us, subject, clock, is_still)
+    return StageFrame(stage_state(moment, violations), moment.time_us, subject, is_still=is_still)
 
 
 def picture(

@@ -68,7 +68,7 @@ def window(person: Person, tmp_path, monkeypatch):
     path.write_text(LESSON, encoding="utf-8")
     # ``WindowStudent`` replaces the clock.
     monkeypatch.setattr(window.controller, "clock", window.controller.clock)
-    monkeypatch.setattr(window.stage, "rests_slowly", True)
+    monkeypatch.setattr(window.stage.motion, "source", window.controller)
     window.lessons.load(str(path))
     yield window
     window.stage.curtain.hide()

@@ -13,7 +13,6 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.session.player import CALM_FRAME_MS, FRAME_MS
-from raftviz.ui.stage.model.motion import REST_MS
 from tests.ui.minimized import time_of_frame_us
 from tests.ui.user import Person, SharedWindow
 
@@ -36,7 +35,7 @@ def playing(shared_window: SharedWindow, session: Session) -> Person:
 @pytest.fixture
 def person(shared_window: SharedWindow, monkeypatch: pytest.MonkeyPatch) -> Person:
     person = playing(shared_window, calm_session())
-    monkeypatch.setattr(person.window.stage, "rests_slowly", True)
+    monkeypatch.setattr(person.window.stage.motion, "source", person.window.controller)
     return person
 
 
@@ -95,7 +94,7 @@ def test_a_pause_without_motions_keeps_its_picture(person: Person) -> None:
     person.wait(1)
     person.window.controller.pause()
     picture = stage.canvas.picture
-    stage._rest.setCurrentTime(REST_MS // 2)
+    person.wait(0.5)
     assert stage.canvas.picture is picture
 
 

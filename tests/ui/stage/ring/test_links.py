@@ -12,9 +12,9 @@ from raftviz.core.sim.secrecy.rules import Phase, Secrecy, Viewpoint
 from raftviz.raft.sentences import say
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.table import logs_table
-from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring import ring_state
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.motion.gestures import SHRINK_MS
 from raftviz.ui.stage.ring import link_glyphs
 from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.shrinking import TokenSizes
@@ -137,11 +137,12 @@ def test_all_messages_keep_their_words_while_a_question_is_open():
 
 def test_a_token_shrinks_in_small_steps():
     trajectory, sizes = picture(after(EIGHT)).tokens[0].trajectory, TokenSizes()
-    sizes.faces([trajectory], set(), MotionClock(0, 100, 0))
-    faces = [
-        sizes.faces([trajectory], {trajectory.flight_id}, MotionClock(at, 100, 0))
-        for at in range(1, 60)
-    ]
-    widths = [trajectory.look.token.half_w, *(face[trajectory.flight_id].half_w for face in faces)]
+    sizes.advance(0)
+    sizes.faces([trajectory], set())
+    widths = [trajectory.look.token.half_w]
+    for real_ms in range(5, SHRINK_MS + 50, 5):
+        sizes.advance(real_ms)
+        faces = sizes.faces([trajectory], {trajectory.flight_id})
+        widths.append(faces.get(trajectory.flight_id, trajectory.look.token).half_w)
     assert widths[-1] == trajectory.look.small.half_w
     assert all(0 <= wider - narrower < 3 for wider, narrower in pairwise(widths))

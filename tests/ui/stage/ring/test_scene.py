@@ -8,7 +8,6 @@ import pytest
 from msgspec.structs import replace
 
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject, subject_of
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.selection import PickedClient, PickedLink, PickedMessage, PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
@@ -21,9 +20,9 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
 from raftviz.ui.stage.model.cards.read_flags import read_flag
-from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.motion.gestures import CROWN_ON, REGROUP, duration_ms
 from raftviz.ui.stage.ring import layout as ring
 from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.glyphs import side_words
@@ -36,6 +35,7 @@ from raftviz.ui.stage.ring.shapes import outline, outlines
 from tests.core.sim.worlds import SEPARATE_MAJORITIES, a_world, do, led_by, played
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.descriptions import item_lines, summary
+from tests.ui.stage.ring.moving import places_in_motion
 from tests.ui.worlds import (
     SIZE,
     frame_at,
@@ -499,41 +499,36 @@ def test_only_the_side_that_uses_joint_consensus_marks_old_and_new_voters() -> N
 # Motions
 
 
-def _in_motion(seen: World, parts: tuple[float, ...]) -> list[ClusterPicture]:
-    """Return the diagrams of one scene, after these parts of a motion that the last event has started."""
-    scene, frame, span_us = RingPictures(), frame_at(now(seen)), motion_us(seen.settings)
-    clocks = (MotionClock(seen.time_us + part * span_us, span_us, 0) for part in parts)
-    return [scene.picture(attrs.evolve(frame, clock=clock), SIZE) for clock in clocks]
-
-
-def _places(shown: ClusterPicture) -> list[tuple[float, float]]:
-    return [(sign.x, sign.y) for sign in shown.servers]
+def _places(shown: ClusterPicture) -> dict[int, tuple[float, float]]:
+    return {sign.id: (sign.x, sign.y) for sign in shown.servers}
 
 
 @pytest.mark.parametrize("actions", [("partition S1 S3",), ("partition S1 S3", "heal")])
-def test_servers_glide_to_their_new_places_and_back_when_time_goes_back(actions) -> None:
+def test_servers_glide_to_their_new_places(actions) -> None:
     seen = a_world()
     for action in actions:
-        before = _places(picture(seen))
+        before = now(seen)
         do(seen, action)
-    start, half, end, half_again = map(_places, _in_motion(seen, (0, 0.5, 1, 0.5)))
-    assert (start, end) == (before, _places(picture(seen)))
-    assert start != half == half_again != end
+    start, half, end = (
+        places_in_motion(before, now(seen), "server", part * duration_ms(REGROUP))
+        for part in (0, 0.5, 1)
+    )
+    assert start == {server: pytest.approx(at) for server, at in _places(picture(before)).items()}
+    assert end == _places(picture(seen))
+    assert start != half != end
 
 
-def test_the_crown_comes_with_the_deciding_vote_and_leaves_when_time_goes_back() -> None:
+def test_the_crown_drops_on_with_the_deciding_vote() -> None:
     seen = a_world()
     do(seen, "timeout S1")
-    step_until(seen, lambda it: picture(it).server(1).face.has_crown)
-    start, half, end, half_again = (
-        cluster_picture.server(1) for cluster_picture in _in_motion(seen, (0, 0.5, 1, 0.5))
+    won = now(step_until(seen, lambda it: picture(it).server(1).face.has_crown))
+    before, sign = attrs.evolve(won, count=won.count - 1), picture(won).server(1)
+    start, half, end = (
+        places_in_motion(before, won, "crown", part * duration_ms(CROWN_ON))[1]
+        for part in (0, 0.5, 1)
     )
-    curve = curve_of(picture(seen).plan, now(seen).last.event.flight.source, 1)
-    assert (
-        curve.distance(start.x + start.crown[0], start.y + start.face.crown_y + start.crown[1]) < 1
-    )
-    assert hypot(*start.crown) > hypot(*half.crown) > hypot(*end.crown) == 0
-    assert half_again.crown == half.crown
+    assert start[1] < half[1] < end[1]
+    assert end == (sign.x, sign.y + sign.face.crown_y)
 
 
 # Hit tests

@@ -10,9 +10,9 @@ from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.theme.theme import LIGHT, THEMES, contrast
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
-from raftviz.ui.stage.model.motion import MotionClock
 from raftviz.ui.stage.model.ring_order import with_neighbors
 from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.motion.gestures import REGROUP, duration_ms
 from raftviz.ui.stage.ring import shapes, tear
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.layout import layout
@@ -20,6 +20,7 @@ from raftviz.ui.stage.ring.link_curves import curve_of
 from raftviz.ui.stage.ring.message_glyphs import arrowhead
 from raftviz.ui.stage.ring.planned_partition import Direction, PlannedPartition
 from tests.core.sim.worlds import a_world, do, played
+from tests.ui.stage.ring.moving import places_in_motion
 from tests.ui.worlds import now, picture, step_until
 
 RING = (385.0, 535.0)
@@ -78,9 +79,11 @@ def test_healing_restores_the_order():
 
 
 def test_servers_that_change_places_pass_each_other():
-    shown = picture(after("partition S1 S3"), clock=MotionClock(0.5, 1, 0))
-    for one, other in combinations(shown.servers, 2):
-        assert dist((one.x, one.y), (other.x, other.y)) > 1.99 * one.radius
+    torn = after("partition S1 S3")
+    halfway = places_in_motion(after(), torn, "server", duration_ms(REGROUP) / 2)
+    assert halfway != places_in_motion(after(), torn, "server", duration_ms(REGROUP))
+    for one, other in combinations(halfway.values(), 2):
+        assert dist(one, other) > 1.99 * picture(torn).plan.radius
 
 
 def test_a_planned_partition_moves_no_server():
