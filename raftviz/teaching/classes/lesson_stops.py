@@ -180,7 +180,7 @@ def _stops_of(session: Session, passed: Sequence[WalkPosition]) -> list[Stop]:
             stops.append(_stop_between(cursor, passed))
     follows_pause = bool(stops) and stops[-1].name == PAUSE
     stops.append(Stop(end, passed[-1].state, follows_pause=follows_pause))
-    if passed[1].cursor == start:
+    if passed[1].cursor == start or approach.current.hidden_answer:
         stops[0] = attrs.evolve(stops[0], approach=approach)
     return stops
 

@@ -62,6 +62,8 @@ class Secrecy:
     spoiling: Details = frozenset()
     needs: Needs = NO_NEEDS
     case_end: int = NEVER
+    is_resolving: bool = False
+    """Whether the run plays toward an answer at which nothing is secret any more."""
 
     # The answers that need no rule.
     known_count: int = NEVER
@@ -94,6 +96,11 @@ class Secrecy:
     def hides_conclusions(self) -> bool:
         """Whether to omit what follows from the state, such as which side of a partition can commit."""
         return self.phase >= _PENDING
+
+    @property
+    def hides_results(self) -> bool:
+        """Whether to omit what events have brought about, such as a skipped entry. An answer plays with it."""
+        return self.phase >= (_ASKED if self.is_resolving else _PENDING)
 
     @property
     def hides_explanations(self) -> bool:
@@ -210,7 +217,7 @@ class Secrecy:
     def question_hides_votes(self) -> bool:
         """Whether cards lack their votes because of a question, and not because elections are no topic."""
         is_topic = "votes" in self.details or "votes" in self.withheld_by_step
-        return self.hides_conclusions and is_topic and not self.shows_votes
+        return self.hides_results and is_topic and not self.shows_votes
 
     @property
     def shows_leader_names(self) -> bool:
@@ -235,8 +242,8 @@ class Secrecy:
     @property
     def shows_known_commits(self) -> bool:
         """Whether tiles are solid or pale. A question can build on a commit, and ask who knows of it."""
-        hidden_from = _PENDING if "commit_index" in self.withheld else _ASKED
-        is_told = self.phase < hidden_from or self.case_end < NEVER
+        is_hidden = self.hides_results if "commit_index" in self.withheld else self.phase >= _ASKED
+        is_told = not is_hidden or self.case_end < NEVER
         is_usual = "commits" in self.details and is_told
         return is_usual or "commit_index" in self.details
 
@@ -266,13 +273,13 @@ class Secrecy:
     @property
     def hides_commit_harm(self) -> bool:
         """Whether to omit the mark on a server that has broken a rule about commits."""
-        return self.hides_conclusions and "commits" in self.withheld
+        return self.hides_results and "commits" in self.withheld
 
     @property
     def question_hides_commits(self) -> bool:
         """Whether tiles are neutral because of a question, and not because commits are not taught yet."""
         is_taught = "commits" not in self.withheld or self.hides_clients
-        return self.hides_conclusions and is_taught and not self.shows_known_commits
+        return self.hides_results and is_taught and not self.shows_known_commits
 
     @property
     def says_commits_hidden(self) -> bool:
@@ -289,7 +296,7 @@ class Secrecy:
     @property
     def says_values_hidden(self) -> bool:
         """Whether the key says that state machines are hidden, if the cards have none."""
-        return self.hides_conclusions and self.withheld.isdisjoint(("values", "commits"))
+        return self.hides_results and self.withheld.isdisjoint(("values", "commits"))
 
     @property
     def says_disks_hidden(self) -> bool:
@@ -304,17 +311,17 @@ class Secrecy:
     @property
     def shows_values(self) -> bool:
         """Whether cards show their state machines without a special reason."""
-        return "values" in self.details and self.phase is _FREE
+        return "values" in self.details and not self.hides_results
 
     @property
     def shows_read_values(self) -> bool:
         """Whether cards show their state machines if reads avoid the log."""
-        return "values" not in self.withheld and self.phase is _FREE
+        return "values" not in self.withheld and not self.hides_results
 
     @property
     def shows_skips(self) -> bool:
         """Whether tiles mark repeated commands. No question builds on these marks, but many ask for them."""
-        return self.phase is _FREE and not self.details.isdisjoint(("values", "sessions"))
+        return not (self.hides_results or self.details.isdisjoint(("values", "sessions")))
 
     @property
     def shows_selected_indexes(self) -> bool:
@@ -364,6 +371,19 @@ class Secrecy:
     def before_answer(self) -> "Secrecy":
         """This secrecy without hints and later events, for the time in which a run plays an answer."""
         return attrs.evolve(self, phase=max(self.phase, _PENDING), known_count=0, known_us=0)
+
+    def on_way_to(self, rest: "Secrecy") -> "Secrecy":
+        """Return this secrecy while an answer plays: with the details of ``rest``, but without foretelling it."""
+        if not rest.phase <= self.phase == _PENDING:
+            return self
+        return attrs.evolve(
+            rest,
+            phase=_PENDING,
+            is_resolving=rest.phase is _FREE,
+            known_count=self.known_count,
+            known_us=self.known_us,
+            unmarked_servers=self.unmarked_servers,
+        )
 
     @property
     def only_facts(self) -> "Secrecy":

@@ -57,7 +57,7 @@ def of_slide(
     base = step or Secrecy(details=change.applied_to(level), given=given_by_slide(change))
     if change.spoiling:  # A class looks at the picture long before it votes.
         base = attrs.evolve(base, spoiling=change.spoiling)
-        base = base.without_spoiling_details if base.hides_conclusions else base
+        base = base.without_spoiling_details if base.hides_results else base
     if not (change.hidden or needs):
         return base
     withheld = base.withheld | change.hidden

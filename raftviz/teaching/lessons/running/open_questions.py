@@ -154,10 +154,9 @@ def secrecy_of(
 
 def secrecy_after(answer: Answer, progress: StepProgress, servers: int, level: Details) -> Secrecy:
     """Return what the story of an answer must not show. It is the same if the question stays open."""
-    answered = progress.copy()
     if progress.question is answer.question or progress.hidden_answer is answer:
-        answered.answers[progress.block_index] = attrs.evolve(answer, is_revealed=True)
-    return secrecy_of(answered, servers, level, shows_past=True)
+        progress = progress.with_revealed(answer)
+    return secrecy_of(progress, servers, level, shows_past=True)
 
 
 def _needs_messages(progress: StepProgress, servers: int) -> bool:

@@ -10,6 +10,7 @@ until the correct answer is visible. The student can use all functions of raftvi
 
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from itertools import chain
 
 import attrs
@@ -74,6 +75,8 @@ class LessonRun:
         self._forbidden = frozenset(word for word in ACTIVITIES if rules and not rules.allows(word))
         self.is_slide = False
         """Whether a slide shows the lesson. Its solutions and votes cost the current student no points."""
+        self.next_stop: LessonState | None = None
+        """The progress at the stop to which a slide plays."""
         # The solutions start with a new session, so they say nothing about another session.
         solved = solved or (solved_situations(lesson) if session is None else iter(()))
         self.session = session = session or Session.of_settings(lesson.settings, lesson.title)
@@ -133,17 +136,30 @@ class LessonRun:
         """What must not be shown, because it would answer an open question."""
         session = self.session
         servers = len(session.history.servers_at(session.branch, session.count))
-        secrecy = secrecy_of(
-            self.current,
-            servers,
-            session.spoilers.details,
-            session.spoilers.given,
+        secrecy_at = partial(
+            secrecy_of,
+            servers=servers,
+            level=session.spoilers.details,
+            given=session.spoilers.given,
             shows_past=self.passages.shows_past,
             is_playing=self.reveals.plays_action,
         )
+        secrecy = secrecy_at(self.current)
         if (viewpoint := self._viewpoint) is not None:
             return secrecy.with_viewpoint(viewpoint)
-        return secrecy
+        destination = self._destination
+        return secrecy.on_way_to(secrecy_at(destination)) if destination else secrecy
+
+    @property
+    def _destination(self) -> StepProgress | None:
+        """The progress with which playback will rest, once an answer has left the picture of its question."""
+        step = self.current
+        answer = step.hidden_answer
+        if answer is None or self.session.count <= answer.asked_at.count:
+            return None
+        if answer.by_lesson and not self.is_demonstrating:  # A slide can stop before the answer.
+            return self.next_stop.current if self.next_stop else None
+        return step.with_revealed(answer)
 
     @property
     def staging(self) -> Staging:
@@ -249,7 +265,7 @@ class LessonRun:
     def restore(self, state: LessonState) -> None:
         """Return to an earlier progress, but keep the votes. First move the session to its position."""
         self.progress.restore(state)
-        self.passages.opened = None
+        self.passages.opened = self.next_stop = None
         self.session.server_aliases = dict(state.aliases)
         self.observer.skip_events()
         self._demonstration = None

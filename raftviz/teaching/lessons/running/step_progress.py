@@ -239,6 +239,11 @@ class StepProgress:
             early_blocks=set(self.early_blocks),
         )
 
+    def with_revealed(self, answer: Answer) -> "StepProgress":
+        """Return a copy in which the current question has this answer, and shows the correct one."""
+        answers = self.answers | {self.block_index: attrs.evolve(answer, is_revealed=True)}
+        return attrs.evolve(self, answers=answers).copy()
+
     @property
     def is_done(self) -> bool:
         """Whether the student can continue, because all tasks and questions of the step are finished."""

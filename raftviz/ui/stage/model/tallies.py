@@ -119,7 +119,7 @@ def tallies_at(moment: Moment, hosts: Iterable[Host]) -> Iterator[Tally]:
         if counts and host.is_up and (viewpoint is None or viewpoint.server == host.id):
             awaited = _awaited(moment, host)
             count, end = _just_reached(moment, host, awaited) or (awaited, moment.count)
-            if count and (count.agreed or not moment.secrecy.hides_conclusions):
+            if count and (count.agreed or not moment.secrecy.hides_results):
                 yield _tally(moment, host, count, end)
 
 
@@ -204,7 +204,7 @@ def _is_verdict(moment: Moment, server: int) -> bool:
 
 
 def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
-    hides_need = moment.secrecy.hides_conclusions and not _is_verdict(moment, host.id)
+    hides_need = moment.secrecy.hides_results and not _is_verdict(moment, host.id)
     responses = [(at, nth + 1) for at in count.agreed for nth in range(count.counted.count(at))]
     own = [response for response in responses if response[0] == host.id]
     others = [response for response in responses if response[0] != host.id]

@@ -128,7 +128,7 @@ class MarkMaker:
         kind, scope = change.kind, self._scope
         if kind not in self._shown or kind not in _MARKED:
             # Like a commit, a follower's confirmed read is a result even if the rules are secret.
-            tells_results = Kind.COMMIT in self._shown and not self._end.secrecy.hides_conclusions
+            tells_results = Kind.COMMIT in self._shown and not self._end.secrecy.hides_results
             return tells_results and _confirms_follower_read(change)
         if kind is Kind.DECISION:
             return self._is_marked_decision(change)

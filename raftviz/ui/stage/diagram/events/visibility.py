@@ -38,7 +38,7 @@ def shown_kinds(moment: Moment) -> set[Kind]:
         ),
         ({Kind.APPEND, Kind.COPY, Kind.DELETION, Kind.LOST_ENTRIES}, not secrecy.hides_cards),
         ({Kind.DELETION}, not secrecy.hides_explanations),
-        ({Kind.DECISION}, not (secrecy.hides_conclusions or hides_rules(moment))),
+        ({Kind.DECISION}, not (secrecy.hides_results or hides_rules(moment))),
         (SAVES, secrecy.shows_saving and not hides_rules(moment)),
         ({Kind.RESPONSE}, _shows_results(secrecy)),
         (REVEALING, not hides_rules(moment)),

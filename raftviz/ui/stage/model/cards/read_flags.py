@@ -78,7 +78,7 @@ def read_flag(state: StageState, host: Host) -> ReadFlag | None:
         return ReadFlag(flag.client, flag.index)
     if secrecy.hides_explanations:
         return ReadFlag(flag.client)
-    if secrecy.hides_conclusions:
+    if secrecy.hides_results:
         return flag
     first = _leadership(state, counts_at(moment, host).get(Counted.READ), reads[0])
     return replace(flag, conditions=(first, *_application(state, server, flag)))
@@ -97,7 +97,7 @@ def answers_read(record: Record) -> bool:
 def _answered(state: StageState, host: Host) -> ReadFlag | None:
     """Return the flag of a read that was just answered. Its conditions would reveal a secret rule."""
     moment, branch = state.moment, state.moment.branch
-    is_secret = hides_rules(moment) or moment.secrecy.hides_conclusions
+    is_secret = hides_rules(moment) or moment.secrecy.hides_results
     if is_secret or moment.history.is_recording or moment.history.own_rules:
         return None
     number, since = branch.last_change(host.id, moment.count), first_recent(moment)

@@ -62,7 +62,7 @@ class SessionTable(msgspec.Struct, frozen=True, gc=False):
 
 def shows_sessions(state: StageState) -> bool:
     """Return whether cards have all sessions. A question hides them, unless an author points at them."""
-    is_hidden = state.moment.secrecy.hides_conclusions and not state.kept.has(("sessions",))
+    is_hidden = state.moment.secrecy.hides_results and not state.kept.has(("sessions",))
     return "sessions" in state.details and not is_hidden
 
 
