@@ -19,8 +19,8 @@ from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.state import ReservedRing, StageState
 from raftviz.ui.stage.model.tallies import Tally
 
-_SLOW = 2
-"""A link is slow if its fastest message takes this many times as long as the slowest on usual links."""
+LinkFault = Literal["cut", "slow", "lossy", "slow and lossy"]
+"""How a link is worse than the usual links. A screen reader says these words."""
 
 _MOST_CLIENTS, _MOST_TINTED = 3, 15
 
@@ -46,11 +46,11 @@ class RingOccupants(NamedTuple):
 
 
 class FaultyLink(NamedTuple):
-    """A link that is cut or slow, or that the user plans to cut."""
+    """A link that is cut, slow or lossy, or that the user plans to cut."""
 
     source: Address
     target: Address
-    kind: Literal["cut", "slow"]
+    kind: LinkFault
     is_one_way: bool
     is_planned: bool
 
@@ -199,7 +199,7 @@ def _idle_links(state: StageState, faulty: Collection[FaultyLink]) -> Iterator[I
 
 
 def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
-    """Yield the links that are cut or slow, except those between two sides."""
+    """Yield the links that are cut, slow or lossy, except those between two sides."""
     network, real, groups = (
         state.backdrop.network,
         state.cluster.network,
@@ -208,13 +208,16 @@ def _faulty_links(state: StageState) -> Iterator[FaultyLink]:
     if not (network.cuts or network.own_qualities or (network.groups and not groups)):
         return
 
-    def kind_of(source: Address, target: Address) -> Literal["cut", "slow"] | None:
+    def kind_of(source: Address, target: Address) -> LinkFault | None:
         if network.is_cut(source, target):
             return "cut"
         own, usual = network.quality_of(source, target), network.quality
         if own.loss >= 1 > usual.loss:
             return "cut"
-        return "slow" if own.latency_us[0] > _SLOW * usual.latency_us[1] else None
+        is_slow = sum(own.latency_us) > sum(usual.latency_us)
+        if own.loss > usual.loss:
+            return "slow and lossy" if is_slow else "lossy"
+        return "slow" if is_slow else None
 
     for source, target in permutations((*state.cluster.hosts, *state.cluster.clients), 2):
         if not (kind := kind_of(source, target)) or max(source, target) < 0:

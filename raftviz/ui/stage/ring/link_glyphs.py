@@ -1,4 +1,4 @@
-"""Draws the links: idle, cut or slow. Their lines are translucent, so they are equally faint on every tint."""
+"""Draws the links: idle, cut or poor. Their lines are translucent, so they are equally faint on every tint."""
 
 from math import pi, sin
 
@@ -32,13 +32,13 @@ def idle_links(sign: IdleLinksSign, theme: Theme) -> Drawing:
 
 
 def link(sign: LinkSign, theme: Theme) -> Drawing:
-    """Draw a link that is cut, slow, or under the mouse."""
+    """Draw a link that is cut, slow, lossy, or under the mouse."""
     curve, size = sign.curve, sign.size
     ink = theme.accent if sign.is_planned else theme.text
     if sign.kind == "pointed":
         yield Figure(contour_of(curve), round_stroke(theme.accent, 2 * theme.stroke))
-    elif sign.kind == "slow":
-        yield from _slow(sign, theme)
+    elif sign.kind != "cut":
+        yield from _wavy(sign, theme)
     else:
         reach = 1.25
         if sign.one_way:
@@ -59,8 +59,8 @@ def _faulty_line(sign: LinkSign, curve: LinkCurve, theme: Theme) -> Figure:
     return _line(curve, _FAULTY, theme, is_dotted=sign.is_dotted)
 
 
-def _slow(sign: LinkSign, theme: Theme) -> Drawing:
-    """Draw a link whose middle is a wave. If only one direction is slow, it has an arrowhead."""
+def _wavy(sign: LinkSign, theme: Theme) -> Drawing:
+    """Draw a link whose middle is a wave. If only one direction is slow or lossy, it has an arrowhead."""
     curve, size = sign.curve, sign.size
     before_wave = max(0.0, 0.5 - 1.5 * size / (curve.length or 1))
     for half in (curve, curve.opposite):

@@ -155,7 +155,7 @@ class ClusterPicture(msgspec.Struct, frozen=True, gc=False):
         return None
 
     def _curve_at(self, messages: list[MessageSign], x: float, y: float) -> selection.Picked | None:
-        """Return the nearest message on the nearest curve, unless a cut or slow link is nearer."""
+        """Return the nearest message on the nearest curve, unless a faulty link is nearer."""
         drawn = {sign.curve for sign in self.curves}
         near: list[tuple[float, float, selection.Picked]] = [
             (sign.curve.distance(x, y), away, sign.picked)

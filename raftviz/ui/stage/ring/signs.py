@@ -116,7 +116,7 @@ def side_signs(plan: RingLayout, ring: RingState) -> tuple[SideSign, ...]:
 
 
 def link_signs(plan: RingLayout, ring: RingState) -> Iterator[LinkSign]:
-    """Yield the links that are cut or slow, at their places."""
+    """Yield the links that have a fault, at their places."""
     crashed = {server.id for server in ring.servers if server.status is Status.CRASHED}
     for source, target, kind, is_one_way, is_planned in ring.links:
         curve = (curve_of if is_one_way else link_of)(plan, source, target)

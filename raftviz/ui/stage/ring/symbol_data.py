@@ -17,6 +17,7 @@ from raftviz.ui.base.theme.cluster_symbols import BodyForm
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.stage.model.clients import ClientState
+from raftviz.ui.stage.model.ring import LinkFault
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.tallies import Tally
 from raftviz.ui.stage.ring.layout_types import CROWN_RISE, SideArea, body_radius, small_font
@@ -215,7 +216,7 @@ class LinkSign:
     source: Address
     target: Address
     curve: LinkCurve
-    kind: Literal["cut", "slow", "pointed"]
+    kind: LinkFault | Literal["pointed"]
     size: float
     one_way: bool = False
     is_planned: bool = False
@@ -224,7 +225,7 @@ class LinkSign:
     @property
     def is_faulty(self) -> bool:
         """Whether the link has a barrier or a wave."""
-        return self.kind in {"cut", "slow"}
+        return self.kind != "pointed"
 
     @property
     def picked(self) -> selection.PickedLink:

@@ -69,7 +69,8 @@ Messages between servers
 lane | Message | A token travels along a curve. Its tip and the arrowhead point to the receiver. On a small
     ring, tokens only show ?, ✓, ✗, or a tile. Select a message to see its fields. A faint message is still
     on its way, but the caption isn't about it.
-outdated | Stale term | A tag shows the message's term if the receiver may have a higher one.
+outdated | Stale term | A tag shows the message's term if the receiver may have a higher one. Among many
+    messages, tokens that lose their words lose their tags, too.
 lost | Lost message | A cross marks where the message was lost.
 shape:vote | RequestVote request | A candidate asks for a vote. Requests are solid.
 shape:granted | Vote granted | A server votes for the candidate. Responses are white.
@@ -120,7 +121,8 @@ side | Partition | No message between servers can cross the tear, but one that's
 cut:both | Cut link | A break with two bars: every message on this link is lost.
 cut:one way | Link cut in one direction | An arrow that ends at two bars: messages going that way are lost.
     Messages going the other way still arrive.
-slow:both, slow:one way | Slow link | A wave: messages take much longer than on the other links.
+slow:both, slow:one way | Slow or lossy link | A wave: this link is slower than the rest of the network, or it
+    loses more messages. Click it to see its latency and loss.
 
 Bugs
 rules | Enabled bug | Servers are running a version of Raft with this bug. Click this label in the picture
@@ -302,7 +304,9 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
     yield from ("tally" for _ in picture.tallies)
     for sign in picture.clients:
         yield client_kind(sign.client)
-    yield from (f"{link.kind}:{'one way' if link.one_way else 'both'}" for link in picture.links)
+    for link in picture.links:
+        if link.is_faulty:
+            yield f"{'cut' if link.kind == 'cut' else 'slow'}:{'one way' if link.one_way else 'both'}"
     yield from ("link:dotted" if is_dotted else "link" for _, is_dotted in picture.idle_links.lines)
     parts = {"lane": picture.curves, "lost": picture.losses, "side": picture.sides}
     yield from (
