@@ -31,7 +31,8 @@ def token_faults(
     """Describe each token that does not say what its message contains.
 
     Among more than eight tokens, exactly those that the sentence is not about must be small.
-    So must a token with a tag, if its words would fit nowhere on its curve.
+    They have no tag, unless they are heartbeats.
+    A token with a tag must be small, too, if its words would fit nowhere on its curve.
     """
     has_words = ring.plan.has_labels and tokens_have_words(ring.plan)
     small = set()
@@ -41,10 +42,10 @@ def token_faults(
     for sign in ring.messages:
         flight = moment.state.flights[sign.id]
         is_cramped = has_words and _is_cramped(ring, sign, flight, moment)
-        keeps_words = sign.id not in small and not is_cramped
-        found = [*_faults(sign.face, flight, moment, has_words and keeps_words)]
+        is_shrunk, has_room = sign.id in small and ring.plan.has_labels, has_words and not is_cramped
+        found = [*_faults(sign.face, flight, moment, has_room and not is_shrunk, is_shrunk)]
         # While tokens shrink or grow, they can still have their previous form.
-        previous = _faults(sign.face, flight, moment, has_words and not keeps_words)
+        previous = _faults(sign.face, flight, moment, has_room and is_shrunk, not is_shrunk)
         if not ring.has_changing_tokens or any(previous):
             faults += [f"{fault}: “{sign.face.words}” for {flight.message}" for fault in found]
     return faults
@@ -77,11 +78,11 @@ def _messages_of(subject, moment) -> set[int]:
     return ids
 
 
-def _faults(face, flight, moment, has_words) -> Iterator[str]:
+def _faults(face, flight, moment, has_words, is_shrunk) -> Iterator[str]:
     message, request = flight.message, _request_of(flight, moment)
     if face.is_request != type(message).__name__.endswith("Request"):
         yield "fill"
-    tag = _tag(flight, moment)
+    tag = "" if is_shrunk and not face.is_routine else _tag(flight, moment)
     if not has_words:
         tag = tag.replace("term ", "t")
     if face.tag != ("" if tag == face.text else tag):

@@ -1,6 +1,7 @@
 """Finds and replays *bursts*: the events since the last time at which the network was quiet.
 
-Traffic that never rests has no such start. So a jump in time never has to replay more than a few events.
+Traffic that never rests has no such start. If it is slow enough to watch, a burst begins at regular intervals.
+So a jump in time never has to replay more than a few events.
 """
 
 from collections.abc import Collection
@@ -19,6 +20,15 @@ from raftviz.ui.stage.model.state import StageState, placed_in, stage_state
 
 LONGEST_BURST = 128
 """The maximum number of events of a burst."""
+
+_INTERVAL = 96
+"""The number of events between two bursts in slow traffic that never rests."""
+
+SLOW_FLIGHT_US = 30_000
+"""A message that takes this long is slow. Faster traffic that never rests is too much to plan while it plays."""
+
+_MOST_SERVERS = 7
+"""So is the traffic of more servers, even if it is slow."""
 
 MOST_PLANNED = 32
 """Among more messages, a new token would find no free course, so it does not search for one."""
@@ -67,8 +77,10 @@ class BurstFinder:
                     return start
                 start = first
             if message_words(moment, flight) is None:
-                break
-        return None
+                return None
+        moving = flight.caught if isinstance(flight, HeldFlight) else flight
+        is_slow = moving.arrives_us - moving.sent_us >= SLOW_FLIGHT_US
+        return sent - sent % _INTERVAL if is_slow and len(moment.servers) <= _MOST_SERVERS else None
 
     def replay(self, start: int) -> BurstEvents:
         """Return the burst that begins after this number of events."""

@@ -131,6 +131,10 @@ def _taken_with_swerves(
     tokens = [other for other in others if other.look.has_nose]
     if not (pairs := oncoming_pairs([trajectory, *tokens])):
         return {}
+    oncoming = [other for other in tokens if _will_pass(trajectory, other)]
+    if not oncoming:  # For tokens that stay on their curves, ``_taken`` is much faster.
+        swerving = {token.flight_id for pair in pairs for token in pair}
+        tokens = [other for other in tokens if other.flight_id in swerving]
     passers = {other.flight_id: _passer(trajectory, other, time_us) for other in tokens}
     xs, ys = _points(trajectory.look.curve, *trajectory.look.stretch, STEPS).T
     own_parts = _parts(trajectory, trajectory, time_us)[0][:, None]
@@ -146,7 +150,6 @@ def _taken_with_swerves(
     for token, aside in widest.items():
         (dx, dy), at = token.look.curve.direction(0.5), passers[token.flight_id]
         passers[token.flight_id] = at._replace(x=at.x - dy * aside, y=at.y + dx * aside)
-    oncoming = [other for other in tokens if _will_pass(trajectory, other)]
     taken = {}
     for other in oncoming:
         depths = [

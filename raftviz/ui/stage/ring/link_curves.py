@@ -28,6 +28,9 @@ _DETOURS = sorted(
 )
 """The routes of a client's link, each after its cost. Their bends are fractions of the link's length."""
 
+_MISSING_COST = 3.0
+"""What a route costs if a response on it seems to head past its client."""
+
 _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 """Tokens have words if neighbors on the ring are this far apart, in text sizes. Each server adds curves."""
 
@@ -249,7 +252,8 @@ def _cheapest(plan: RingLayout, server: int, routes: list[tuple[float, _Route]])
     for effort, route in routes:
         if effort >= least:
             break
-        cost = effort
+        response = _arc(plan, -1, server, route, -1).opposite
+        cost = effort + (0 if _points_at(response, plan.clients[-1]) else _MISSING_COST)
         for side in (1, -1):
             points = _arc(plan, -1, server, route, side).points(16)
             nearest = min(starmap(dist, product(points, discs)), default=inf)
@@ -263,6 +267,12 @@ def _cheapest(plan: RingLayout, server: int, routes: list[tuple[float, _Route]])
         else:
             best, least = route, cost
     return best
+
+
+def _points_at(curve: LinkCurve, client: Box) -> bool:
+    """Return whether the arrowhead of a curve points into a client, and doesn't just graze its corner."""
+    (dx, dy), rise = curve.direction(1), curve.y2 - client.at(0, 0.5)[1]
+    return dy < 0 and client.x <= curve.x2 - rise * dx / dy <= client.x + client.w
 
 
 def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:

@@ -30,14 +30,17 @@ from collections.abc import Callable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from raftviz.ui.stage.model.bursts import MOST_PLANNED
+from raftviz.ui.stage.model.bursts import MOST_PLANNED, SLOW_FLIGHT_US
 from raftviz.ui.stage.ring.message_data import STEPS, Pairs, Trajectory
 
 _BLEND = 6
 """The number of steps in which a token changes over to another course."""
 
-_MOST_TURNS = 48
-"""The maximum number of courses that are planned again after one event."""
+_MOST_TURNS, _MOST_SLOW_TURNS = 48, 3
+"""The maximum number of courses that are planned again after one event.
+
+Slow messages crowd the ring for long, so that more turns would hardly ever find room, and would stall the playback.
+"""
 
 CourseSearch = Callable[
     [Trajectory, Sequence[Trajectory], Trajectory | None, float, Pairs], tuple[Trajectory, Pairs]
@@ -83,7 +86,8 @@ def with_courses(
         meetings.total(),
         Counter(trajectory.flight_id for trajectory in fresh),
     )
-    for _ in range(_MOST_TURNS):
+    is_slow = all(0 < trajectory.rate * SLOW_FLIGHT_US <= 1 for trajectory in fresh)
+    for _ in range(_MOST_SLOW_TURNS if is_slow else _MOST_TURNS):
         if not meetings:
             break
         number = min(sorted(frozenset.union(*meetings)), key=turns.__getitem__)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import lru_cache, partial
 from itertools import groupby
-from math import ceil, inf
+from math import ceil
 
 import attrs
 from msgspec.structs import replace
@@ -36,11 +36,10 @@ MARK = 0.95
 _MOST_TILES, _MOST_CHARACTERS = 3, 6
 """Beyond these limits, several entries share one tile."""
 
-_LEAST_TRAVEL = {True: (0, 1.5), False: (1.5, inf)}
-"""For tokens with and without words: how far they must still move, in text sizes, to avoid an expected tally.
+_LEAST_TRAVEL = 1.5
+"""In a ring without words, a token avoids only its likeliest tally, and only if it can still move this far.
 
-The first number is for the likeliest tally, and the second for all others.
-On shorter paths, small tokens could not give way to each other.
+The distance is in text sizes. On shorter paths, small tokens could not give way to each other.
 """
 
 _ELECTIONS: dict[Shape, Counted] = {
@@ -150,8 +149,8 @@ def message_look(
     face = with_badges(face, "" if tag == face.text else tag, is_held=is_held)
     if face.is_dot:
         return MessageLook(*link, shape, curve, face, is_cut, words)
-    small = token_face(shape, term, words, font, is_small=True)
-    small = with_badges(small, tag and short_terms(f"t{term}"), is_held=is_held)
+    bare = token_face(shape, term, words, font, is_small=True)
+    small = with_badges(bare, tag and short_terms(f"t{term}"), is_held=is_held)
     # A tag decides what the receiver does, so a token gives up its words before its tag is covered.
     keeps_words = not face.tag or _has_room(plan, curve, face, tallies or ())
     barred = tuple([plan.crown_room(end) for end in link if min(link) < 0 < end])
@@ -163,6 +162,9 @@ def message_look(
     face = face if keeps_words else small
     near = curve.box.grown(face.half_w, face.half_h)
     rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
+    if tallies is None and min(link) > 0 and (has_tag or words.is_refusal_by_term):
+        # The server with the higher term has probably started an election.
+        rooms = [*rooms, tally_room(plan, link[1] if has_tag else link[0], Counted.VOTES)]
     within = 0.0, 1.0
     if face.tag and tallies is None:
         # A server can divide a curve. A token that gets its tag in flight must not cross it to the other part.
@@ -171,15 +173,19 @@ def message_look(
         ).stretch
     stretch_beside = partial(free_stretch, plan, curve, face.half_w, face.half_h)
     stretch = stretch_beside(barred, area, within)
-    for at, room in enumerate(rooms):
+    least = 0.0
+    if tallies is None and not tokens_have_words(plan):
+        rooms, least = rooms[:1], _LEAST_TRAVEL * font
+    for room in rooms:
         if room and room.touches(near):
             first, last = stretch_beside((*barred, room), area, within)
             token = Box.around(*curve.at(first), face.half_w, face.half_h)
             is_clear = plan.is_free(token) and not room.touches(token)
-            least = _LEAST_TRAVEL[tokens_have_words(plan)][at > 0] * font if tallies is None else 0
             if is_clear and (last - first) * curve.length >= least:
                 stretch, barred = (first, last), (*barred, room)
-    smaller = small if small.half_w < face.half_w else None
+    # In a crowd, a tag goes with the words. Only a heartbeat keeps it, since it has no mark.
+    in_crowd = small if bare.is_routine else with_badges(bare, is_held=is_held)
+    smaller = in_crowd if in_crowd.half_w < face.half_w else None
     return MessageLook(*link, shape, curve, face, is_cut, words, stretch, smaller, barred)
 
 

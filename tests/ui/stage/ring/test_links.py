@@ -17,7 +17,9 @@ from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.motion.gestures import SHRINK_MS
 from raftviz.ui.stage.ring import link_glyphs
 from raftviz.ui.stage.ring.frames import RingPictures
+from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring.shrinking import TokenSizes
+from raftviz.ui.teaching.help.legend_model import kinds_in
 from tests.core.sim.worlds import played
 from tests.ui.stage.ring.frames import RING, frames
 from tests.ui.worlds import now, picture
@@ -100,6 +102,52 @@ def test_a_cut_in_one_direction_has_one_arrowhead_before_its_break():
     assert dist(tip, sign.curve.at(0)) < dist(tip, sign.curve.at(1))
 
 
+def faults(actions):
+    return {
+        (link.source, link.target): link.kind
+        for link in picture(after(f"cluster 3\n{actions}")).links
+    }
+
+
+@pytest.mark.parametrize(
+    ("actions", "expected"),
+    [
+        ("loss 60% for S3", {(1, 3): "lossy", (2, 3): "lossy"}),
+        ("loss 5% on S1 <-> S2", {(1, 2): "lossy"}),
+        ("loss 60% for S3\nnew-server", dict.fromkeys([(1, 3), (2, 3), (3, 4)], "lossy")),
+        ("latency 10ms..90ms on S1 <-> S2", {(1, 2): "slow"}),
+        ("latency 80ms for S3\nloss 9% on S1 <-> S3", {(1, 3): "slow and lossy", (2, 3): "slow"}),
+    ],
+)
+def test_a_link_with_its_own_loss_or_latency_is_marked(actions, expected):
+    assert faults(actions) == expected
+
+
+@pytest.mark.parametrize(
+    "actions", ["loss 60%", "latency 5ms for S3", "loss 60% for S3\nloss 0% for S3"]
+)
+def test_a_link_that_is_no_worse_than_the_others_is_not_marked(actions):
+    assert faults(actions) == {}
+
+
+def test_a_lossy_link_has_the_wave_of_a_slow_one():
+    lossy, slow = (
+        [*link_glyphs.link(picture(after(f"cluster 2\n{action} for S2")).links[0], LIGHT)]
+        for action in ("loss 60%", "latency 80ms")
+    )
+    assert lossy == slow
+
+
+def test_a_screen_reader_says_that_a_link_is_lossy():
+    state = stage_state(after("cluster 2\nloss 60% for S2"))
+    words = summary(picture(state.moment), state.servers, state.moment.naming)
+    assert "The link between S1 and S2 is lossy" in words
+
+
+def test_the_legend_explains_a_lossy_link():
+    assert "slow:both" in kinds_in(picture(after("cluster 2\nloss 60% for S2")))
+
+
 def test_a_single_message_travels_on_its_curve():
     shown = picture(after("cluster 5\ntimeout S1\nrun 9ms"))
     lines = [sign.curve for sign in shown.curves]
@@ -128,6 +176,12 @@ def test_among_more_messages_only_those_of_the_sentence_keep_their_words():
     shown = picture(moment, subject=timeout)
     assert len(shown.tokens) == 12
     assert [sign.trajectory.look.source for sign in with_words(shown)] == [4] * 4
+
+
+def test_a_token_that_gives_up_its_words_in_a_crowd_gives_up_its_tag():
+    shown = picture(after(TWELVE.replace("\n", "\nserver S2 term=5\n", 1)))
+    tagged = [sign for sign in shown.tokens if sign.trajectory.look.token.tag]
+    assert {sign.face.words for sign in tagged} == {"?"}
 
 
 def test_all_messages_keep_their_words_while_a_question_is_open():

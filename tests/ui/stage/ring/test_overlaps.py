@@ -13,6 +13,7 @@ from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGro
 from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.sentences import say
+from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.tallies import Tally, TallyRow
@@ -92,6 +93,28 @@ def test_the_curves_of_clients_bend_around_the_tally_of_their_server():
         room = tally_room(plan, server)
         for ends in permutations((client, server)):
             assert not any(starmap(room.contains, _points(plan, ends))), ends
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [RING, SMALL_RING, (436, 550)])
+@pytest.mark.parametrize("count", [5, 7, 9])
+def test_the_arrow_of_a_response_points_into_its_client(count, size):
+    plan = layout(size, tuple(range(1, count + 1)), (-1, -2, -3))
+    for (client, box), server in product(plan.clients.items(), plan.servers):
+        curve = curve_of(plan, server, client)
+        (dx, dy), inner = curve.direction(1), box.grown(1, -box.h / 3)
+        assert inner.meets(curve[4:], (curve.x2 + 300 * dx, curve.y2 + 300 * dy)), (client, server)
+
+
+@pytest.mark.parametrize("rival", [2, 5])
+def test_a_vote_request_keeps_off_the_tally_of_a_rival(rival):
+    world = played(f"cluster 5\ntimeout S{rival}\ntimeout S1\nrun 7ms").world
+    ring = cluster_picture(still_frame(now(world)), (436, 550))
+    (tally,) = (sign.box for sign in ring.tallies if sign.tally.server == rival)
+    (token,) = (sign for sign in ring.tokens if sign.curve == curve_of(ring.plan, 1, rival))
+    look = token.trajectory.look
+    end = Box.around(*look.curve.at(look.stretch[1]), look.token.half_w, look.token.half_h)
+    assert not end.touches(tally)
 
 
 @pytest.mark.parametrize(("asked", "is_drawn"), [(set(), False), ({"majorities"}, True)])

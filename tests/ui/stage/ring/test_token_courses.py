@@ -79,6 +79,31 @@ def test_no_token_jumps_in_traffic_that_never_rests():
     assert longest_jump(seen, range(299_000, seen.time_us, 50)) < 8
 
 
+def on_a_slow_network(seed):
+    """Return a run whose elections follow each other so closely that the network is never quiet."""
+    network = "latency 40ms..90ms\nloss 25%\nrequests every 400ms"
+    return played(f"cluster 7 seed={seed}\nrun 500ms\n{network}\nrun 2500ms").world
+
+
+@pytest.mark.long
+def test_tokens_give_way_on_a_slow_network_that_is_never_quiet():
+    overlaps = []
+    for seed in range(1, 6):
+        seen, scene = on_a_slow_network(seed), RingPictures()
+        for frame in frames(seen, range(600_000, seen.time_us, 20_000)):
+            boxes = [sign.box.grown(-0.5, -0.5) for sign in scene.picture(frame, (436, 550)).tokens]
+            overlaps.append(any(box.touches(other) for box, other in combinations(boxes, 2)))
+    assert sum(overlaps) <= 0.09 * len(overlaps)
+
+
+@pytest.mark.long
+def test_on_a_slow_network_the_places_do_not_depend_on_the_way_to_a_moment():
+    scene = RingPictures()
+    times = [*range(1_500_000, 2_200_000, 70_000), 1_600_000]
+    for frame in frames(on_a_slow_network(2), times):
+        assert places(scene.picture(frame, RING)) == places(RingPictures().picture(frame, RING))
+
+
 def test_a_short_curve_has_room_for_a_request_and_a_response():
     for frame in frames(contested(728), range(10_000, 20_000, 2_000)):
         tokens = RingPictures().picture(frame, (240.0, 395.0)).tokens
