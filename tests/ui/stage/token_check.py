@@ -42,7 +42,10 @@ def token_faults(
     for sign in ring.messages:
         flight = moment.state.flights[sign.id]
         is_cramped = has_words and _is_cramped(ring, sign, flight, moment)
-        is_shrunk, has_room = sign.id in small and ring.plan.has_labels, has_words and not is_cramped
+        is_shrunk, has_room = (
+            sign.id in small and ring.plan.has_labels,
+            has_words and not is_cramped,
+        )
         found = [*_faults(sign.face, flight, moment, has_room and not is_shrunk, is_shrunk)]
         # While tokens shrink or grow, they can still have their previous form.
         previous = _faults(sign.face, flight, moment, has_room and is_shrunk, not is_shrunk)

@@ -161,10 +161,8 @@ def message_look(
         keeps_words &= _has_room(plan, curve, face, taken, area)
     face = face if keeps_words else small
     near = curve.box.grown(face.half_w, face.half_h)
-    rooms = _expected_tallies(plan, link, shape) if tallies is None else tallies
-    if tallies is None and min(link) > 0 and (has_tag or words.is_refusal_by_term):
-        # The server with the higher term has probably started an election.
-        rooms = [*rooms, tally_room(plan, link[1] if has_tag else link[0], Counted.VOTES)]
+    ahead = link[1] if has_tag else link[0] if words.is_refusal_by_term else 0
+    rooms = _expected_tallies(plan, link, shape, ahead) if tallies is None else tallies
     within = 0.0, 1.0
     if face.tag and tallies is None:
         # A server can divide a curve. A token that gets its tag in flight must not cross it to the other part.
@@ -237,9 +235,12 @@ def small_look(look: MessageLook) -> MessageLook:
 
 
 def _expected_tallies(
-    plan: RingLayout, link: tuple[Address, Address], shape: Shape
+    plan: RingLayout, link: tuple[Address, Address], shape: Shape, ahead: int = 0
 ) -> list[Box | None]:
-    """Return the room for the tally of the server that counts, and in an election also that of its rival."""
+    """Return the room for the tally of the server that counts, and in an election also that of its rival.
+
+    A server whose term is ``ahead`` of the other one's has probably started an election, too.
+    """
     if min(link) < 0:
         # In a partition, other servers count, too. The curves of clients pass them from the top down.
         passed = sorted(plan.servers, key=lambda server: plan.servers[server].y)
@@ -249,4 +250,5 @@ def _expected_tallies(
     if what := _ELECTIONS.get(shape):
         return [tally_room(plan, server, what) for server in ends]
     # A heartbeat is a token only if a read waits for it.
-    return [tally_room(plan, ends[0], Counted.READ if shape == "dot" else Counted.COPIES)]
+    own = tally_room(plan, ends[0], Counted.READ if shape == "dot" else Counted.COPIES)
+    return [own, tally_room(plan, ahead, Counted.VOTES)] if ahead else [own]
