@@ -41,5 +41,6 @@ def test_the_trajectories_of_successive_states_calculate_no_state_again(monkeypa
 def test_lost_messages_do_not_make_the_ring_forget_how_its_order_came_about():
     start = "cluster 5\ntimeout S1\nrun 50ms\npartition S1 S3\nrun 1ms\npartition S1 S4\n"
     early, late = (stage_state(now(played(f"{start}run {span}").world)) for span in ("1ms", "1s"))
-    assert early.backdrop.regrouping
+    direct = stage_state(now(played(start.replace("partition S1 S3", "run 1ms")).world))
+    assert early.backdrop.order != direct.backdrop.order
     assert late.backdrop == early.backdrop

@@ -1,17 +1,22 @@
 """Tests of the stage in the main window."""
 
+from unittest.mock import patch
+
 import attrs
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
+from raftviz.ui.base.session.player import SessionPlayer
+from raftviz.ui.stage.motion.gestures import REGROUP, duration_ms
+from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.partition_planner import PartitionBar
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.worlds import a_world, do
-from tests.ui.user import Person
+from tests.ui.stage.real_time import pass_real_time
+from tests.ui.user import ManualClock, Person
 from tests.ui.worlds import now
 
 
@@ -92,12 +97,21 @@ def test_the_bar_for_a_partition_is_below_the_ring_and_the_logs(person: Person) 
 
 # Motions
 
+GLIDE_MS = duration_ms(REGROUP)
+
 
 @pytest.fixture
-def stage(qtbot) -> Stage:
+def clock() -> ManualClock:
+    return ManualClock()
+
+
+@pytest.fixture
+def stage(qtbot, clock: ManualClock) -> Stage:
     made = Stage()
+    made.motion.source = SessionPlayer(Session.of_settings(Settings()), clock)
     qtbot.addWidget(made)
-    made.canvas.resize(580, 460)
+    made.resize(1000, 460)
+    made.show()
     return made
 
 
@@ -105,6 +119,7 @@ def show_partition(stage: Stage):
     """Show a cluster, and then the moment in which it is partitioned. Return this moment."""
     world = a_world()
     stage.show_moment(now(world))
+    stage.canvas.grab()
     do(world, "partition S1 S3")
     stage.show_moment(now(world))
     return now(world)
@@ -116,41 +131,52 @@ def test_a_screen_reader_hears_the_sides_of_a_partition(stage: Stage) -> None:
 
 
 def arrived(stage: Stage) -> float:
-    """Return how far the servers have come on their way to the sides, from 0 to 1."""
-    return stage.canvas.picture.opacity
+    """Paint the ring. Return how far its servers have come on their way to the sides, from 0 to 1."""
+    with patch.object(Painter, "paint") as paint:
+        stage.canvas.grab()
+    *_, cast = paint.call_args.args
+    ways = [pose.way for actors in cast.actors.values() for _, pose in actors]
+    return 1 - max(ways, default=0)
 
 
-def test_while_time_passes_a_motion_follows_it_forwards_and_backwards(stage: Stage) -> None:
+def test_during_playback_a_motion_follows_the_real_time(stage: Stage, clock: ManualClock) -> None:
     stage.set_playing(playing=True)
     moment, seen = show_partition(stage), []
-    for part in (0, 0.5, 1, 0.5):
-        time_us = round(part * motion_us(moment.history.settings))
+    for time_us, part in enumerate((0, 0.5, 1)):
+        clock.now_s = part * GLIDE_MS / 1000
         stage.show_moment(attrs.evolve(moment, time_us=time_us))
         seen.append(arrived(stage))
-    assert 0 == seen[0] < seen[1] == seen[3] < seen[2] == 1
+    assert 0 == seen[0] < seen[1] < seen[2] == 1
 
 
-def test_a_paused_stage_comes_to_rest(stage: Stage) -> None:
-    stage.rests_slowly = True
+def test_a_motion_ends_when_time_goes_back(stage: Stage) -> None:
+    moment = show_partition(stage)
+    assert arrived(stage) == 0
+    stage.show_moment(attrs.evolve(moment, count=moment.count - 1))
+    assert arrived(stage) == 1
+
+
+def test_a_paused_stage_comes_to_rest(stage: Stage, clock: ManualClock) -> None:
     show_partition(stage)
-    seen = []
-    for part in (0, 0.5, 1):
-        stage._rest.setCurrentTime(round(part * stage._rest.duration()))
+    seen = [arrived(stage)]
+    for _ in range(2):
+        pass_real_time(stage, clock, GLIDE_MS / 2)
         seen.append(arrived(stage))
     assert 0 == seen[0] < seen[1] < seen[2] == 1
 
 
 def test_a_motion_that_has_come_to_rest_does_not_start_again_with_the_playback(
-    stage: Stage,
+    stage: Stage, clock: ManualClock
 ) -> None:
     show_partition(stage)
+    assert arrived(stage) == 0
+    pass_real_time(stage, clock, GLIDE_MS)
     stage.set_playing(playing=True)
     assert arrived(stage) == 1
 
 
 @pytest.mark.parametrize("playing", [False, True])
 def test_with_reduced_motion_servers_are_on_their_sides_at_once(stage: Stage, playing) -> None:
-    stage.rests_slowly = True
     stage.set_reduced_motion(reduced=True)
     stage.set_playing(playing=playing)
     show_partition(stage)

@@ -229,7 +229,6 @@ def test_the_logs_panel_ignores_the_left_and_right_keys(view: LogsView) -> None:
     assert view.horizontalScrollBar().value() == there
 
 
-@pytest.mark.slow
 def view_of_long_logs(qtbot: QtBot, length: int) -> LogsView:
     log = Log.of_terms(*([1] * length))
     start = {server: Persistent(1, 0, log) for server in range(1, 6)}
@@ -244,18 +243,23 @@ def view_of_long_logs(qtbot: QtBot, length: int) -> LogsView:
     return view
 
 
-def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
+def calls_to_paint(qtbot: QtBot, length: int) -> int:
     # Another view fills the shared caches of texts and shapes, so earlier tests do not matter.
-    other = view_of_long_logs(qtbot, 1_000)
+    other = view_of_long_logs(qtbot, length)
     other.viewport().grab()
-    view = view_of_long_logs(qtbot, 10_000)
+    view = view_of_long_logs(qtbot, length)
     calls = itertools.count()
     sys.setprofile(lambda *_: next(calls))
     view.viewport().grab()
     sys.setprofile(None)
 
-    assert next(calls) < 10_000
-    assert in_view(view, 10_001)
+    assert in_view(view, length + 1)
+    return next(calls)
+
+
+@pytest.mark.slow
+def test_only_the_visible_entries_of_a_long_log_are_read(qtbot: QtBot) -> None:
+    assert calls_to_paint(qtbot, 10_000) < calls_to_paint(qtbot, 1_000) + 100
 
 
 def test_selecting_a_folded_entry_centers_it_and_stops_following(

@@ -31,7 +31,7 @@ def state_of(world: World, secrecy: Secrecy = NO_SECRETS) -> StageState:
 def shown(state: StageState) -> tuple[object, ...]:
     backdrop = state.backdrop
     parts = state.servers, state.clients, state.sides
-    return *parts, backdrop.groups, backdrop.regrouping, backdrop.bug_words, backdrop.around
+    return *parts, backdrop.groups, backdrop.order, backdrop.bug_words, backdrop.around
 
 
 def moments_of_two_branches(servers: int, secrecy: Secrecy) -> list[Moment]:
@@ -96,9 +96,10 @@ def test_a_side_can_hide_whether_it_can_commit(secrecy: Secrecy) -> None:
 
 def test_another_change_of_the_network_does_not_regroup_the_servers() -> None:
     world = a_world()
-    do(world, "partition S1 S3", "loss 10%")
-    regrouping = state_of(world).backdrop.regrouping
-    assert (regrouping.start.number, regrouping.before) == (0, (1, 2, 3, 4, 5))
+    do(world, "partition S1 S3")
+    order = state_of(world).backdrop.order
+    do(world, "loss 10%")
+    assert state_of(world).backdrop.order == order != (1, 2, 3, 4, 5)
 
 
 # Details

@@ -14,6 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.session.player import CALM_FRAME_MS, FRAME_MS
 from tests.ui.minimized import time_of_frame_us
+from tests.ui.stage.real_time import pass_real_time
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -94,7 +95,7 @@ def test_a_pause_without_motions_keeps_its_picture(person: Person) -> None:
     person.wait(1)
     person.window.controller.pause()
     picture = stage.canvas.picture
-    person.wait(0.5)
+    pass_real_time(stage, person.clock, 450)
     assert stage.canvas.picture is picture
 
 

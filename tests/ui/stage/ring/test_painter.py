@@ -15,12 +15,12 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.world import World
+from raftviz.ui.base.theme.primitive_painter import paint_placed
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring import sprites as atlas
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.stage.ring.picture import Marks
-from raftviz.ui.stage.ring.shape_painter import paint_placed
 from raftviz.ui.stage.ring.sprites import Arcs, Atlas, DotLayer, draw_fragments
 from raftviz.ui.stage.ring.symbol_data import ServerFace, ServerSign
 from tests.ui.worlds import candidate, election_world, picture, quiet_world, step_until, world

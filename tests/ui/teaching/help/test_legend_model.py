@@ -30,7 +30,7 @@ PLAIN = {
     TileLook: {"term", "text", "sizes", "has_term", "serial", "is_previous", "is_sample"},
     ClusterPicture: {
         *("plan", "servers", "clients", "dots", "tokens"),
-        *("opacity", "has_floor", "has_changing_tokens"),
+        *("has_floor", "has_changing_tokens"),
     },
     TimelinePicture: {
         *("scale", "lanes", "head_x", "has_heartbeats", "ticks", "arrows", "bands", "known_count"),
@@ -46,7 +46,7 @@ SHOWN = {
         "status": {f"status:{status.value}" for status in Status if status is not Status.UP},
         "is_broken": {"broken"},
     },
-    ServerSign: {"timer": {"timer:election"}, "crown": {"role:leader"}},
+    ServerSign: {"timer": {"timer:election"}},
     ClientSign: {"client": {"client", "client:waiting"}, "offers_retry": {"client:waiting"}},
     MessageFace: {
         "is_request": {f"shape:{shape}" for shape in SHAPES},
