@@ -19,7 +19,6 @@ from selenium.webdriver.common.actions.pointer_input import PointerInput
 
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.wordings.field_text import entry_words
-from raftviz.core.session.auto_speed import motion_us
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name
@@ -28,6 +27,8 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.motion.cues import cues_between
+from raftviz.ui.stage.motion.gestures import REGROUP, duration_ms
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
 from raftviz.ui.teaching.share.page import TEXT_SCALE
@@ -41,6 +42,7 @@ from tests.browsers.page_fixtures import (
     message_description,
     started,
 )
+from tests.browsers.real_time import pass_real_time, stop_real_time
 from tests.teaching.lessons import point_lessons, sample_lessons
 from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
 from tests.ui.teaching.share.pages import (
@@ -172,14 +174,19 @@ def test_ten_random_moments_show_the_same_as_the_window(browser, eventful, qtbot
             assert said(browser) == said_in(window)
 
 
-def diagrams(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:
-    """Return the diagram in the page, and the diagram of the window in the same size."""
+def ring_showing(frame: StageFrame, theme=LIGHT) -> ClusterCanvas:
+    """Return the ring of the window, in the size that it has in a page."""
     canvas = ClusterCanvas()
     canvas.resize(*map(int, PARTS.ring[2:]))
     canvas.set_theme(theme)
     canvas.set_text_scale(TEXT_SCALE)
     canvas.show_frame(frame)
-    return images(browser, ".cluster canvas", canvas)
+    return canvas
+
+
+def diagrams(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:
+    """Return the diagram in the page, and the diagram of the window in the same size."""
+    return images(browser, ".cluster canvas", ring_showing(frame, theme))
 
 
 def logs(browser: Browser, frame: StageFrame, theme=LIGHT) -> tuple[Image.Image, Image.Image]:
@@ -269,16 +276,23 @@ def test_servers_glide_as_in_the_window_and_then_come_to_rest(browser, eventful)
     browser.resize(LAPTOP, ratio=2)
     browser.open(eventful)
     session = session_of(EVENTFUL)
-    duration_us = motion_us(session.history.settings)
-    session.seek(ms(200) + duration_us // 3)
-    browser.run("window.realTime = 0; performance.now = () => window.realTime")
+    session.seek(ms(200) - 1)
+    before, age_ms = frame_of(session), duration_ms(REGROUP) // 2
+    stop_real_time(browser)
     browser.go_to(session.time_us)
-    gliding = frame_of(session, MotionClock(session.time_us, duration_us, settled=0))
-    assert shows(browser, gliding) == (True, True)
-    assert shows(browser, frame_of(session)) == (False, True)
-    browser.run("window.realTime = arguments[0]", REST_MS)
+    session.seek_event(session.count)
+    browser.press(Keys.RIGHT)
+    pass_real_time(browser, age_ms)
+    torn, gliding = frame_of(session), ring_showing(before)
+    gliding.grab()
+    gliding.motions.cue([*cues_between(before.state, torn.state)])
+    gliding.motions.advance(age_ms)
+    gliding.show_frame(torn)
+    assert different_pixels(*images(browser, ".cluster canvas", gliding)) == 0
+    assert shows(browser, torn) == (False, True)
+    pass_real_time(browser, duration_ms(REGROUP))
     browser.rest()
-    assert shows(browser, frame_of(session)) == (True, True)
+    assert shows(browser, torn) == (True, True)
 
 
 @pytest.mark.parametrize(("size", "is_beside"), [(LAPTOP, True), (PHONE, False)])
