@@ -36,13 +36,11 @@ _LOST_IN_CRASH = "card", "tile", "machine", "sessions"
 
 def card_motions(old: CardPicture, new: CardPicture, cues: Sequence[Cue]) -> Iterator[Motion]:
     """Yield the motions for the events between two pictures."""
-    ways = {}
-    if old.grid.shape.columns != new.grid.shape.columns:
-        owners = {name.owner for name in new.by_id}
-        yield Motion(
-            tuple(map(row_of, sorted(owners)))
-        )  # Tiles that are on their way would miss their places.
-        ways = tile_motions.column_ways(old, new) if cues else {}
+    has_other_columns = old.grid.shape.columns != new.grid.shape.columns
+    ways = tile_motions.column_ways(old, new) if cues and has_other_columns else {}
+    if old.grid.indexes != new.grid.indexes:
+        # Tiles that are still on their way would miss their places.
+        yield Motion(tuple(row_of(owner) for owner in sorted({name.owner for name in new.by_id})))
     if ways:
         yield from tile_motions.folded(old, new, ways)
     elif cues:

@@ -78,8 +78,9 @@ def checked(new: CardPicture, check: ConsistencyCheck) -> Iterator[Motion]:
     if box is None:
         return
     tile, way = PieceId("tile", check.index, check.follower), (_GAP / 2, 0)
+    outline = tile._replace(kind="outline")
     if not check.matches:
-        shaking = tile, tile._replace(kind="outline"), tile._replace(kind="gap")
+        shaking = tile, outline, tile._replace(kind="gap")
         actors = [Actor(name, gestures.SHAKE, way=way) for name in shaking]
         if not new.obstacles(box.grown(-_GAP, -_GAP)):
             hollow = new.extra(head, shapes.hollow(box), box, gestures.HOLLOW)
@@ -87,7 +88,8 @@ def checked(new: CardPicture, check: ConsistencyCheck) -> Iterator[Motion]:
         yield Motion((row_of(check.follower), *shaking), tuple(actors))
     radius = round(0.6 * new.grid.shape.small)
     sign, place = shapes.verdict(radius, matches=check.matches), Box(*box.at(0.5, 1), 0, 0)
-    badge = new.extra(tile if tile in new.by_id else head, sign, place, gestures.VERDICT)
+    topmost = next(name for name in (outline, tile, head) if name in new.by_id)
+    badge = new.extra(topmost, sign, place, gestures.VERDICT)
     yield Motion((PieceId("verdict", owner=check.follower),), (badge,))
 
 

@@ -107,11 +107,12 @@ def _cue(state: StageState, number: int, has_counted: bool) -> Cue | None:  # no
     if not (has_changed or has_read or old.disk is not new.disk or record.creates_server):
         return None
     is_seen = flight and is_shown(flight, state.details) and not state.moment.secrecy.hides_marks
-    log, old_log = shown_log(new), shown_log(old)
+    kept_index = shown_log(new).last_common_index(old_log := shown_log(old))
+    is_hidden = kept_index < old_log.last_index and not state.moment.secrecy.shows_deletions
     return Cue(
         new.id,
         flight.source if flight and is_seen and has_changed else 0,
-        NEVER if log is old_log else log.last_common_index(old_log),
+        NEVER if is_hidden else kept_index,
         range(old.server.last_applied + 1, new.server.last_applied + 1),
         check,
     )
