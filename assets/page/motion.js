@@ -1,14 +1,15 @@
 // Plays the motions that raftviz has listed for a picture. raftviz/ui/stage/motion says what their values mean.
 // This script only interpolates: it decides neither what moves nor how.
 class Motions {
-  constructor({ gestures, starts }) {
-    Object.assign(this, { gestures, starts, running: [], hidden: new Set(), actors: new Map() });
+  constructor({ gestures, cuts, starts }) {
+    Object.assign(this, { gestures, cuts, starts, running: [], hidden: new Set(), actors: new Map() });
   }
 
   /** Start the motions of the events after `from`, up to `to`. `MotionPlayer` in raftviz does the same. */
   start(from, to, now) {
     this.advance(now);
     for (let count = from + 1; count <= to; count++) {
+      if (this.cuts[count]) this.stop();
       for (const [claims, actors, duration, yields] of this.starts[count] ?? []) {
         const others = this.running.filter((motion) => !motion.claims.some((id) => claims.includes(id)));
         if (others.length === this.running.length || !yields) this.running = [...others, { claims, actors, since: now, until: now + duration }];

@@ -4,6 +4,7 @@ from collections.abc import Collection
 from functools import cached_property
 
 import attrs
+from msgspec.structs import replace
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import Typeface
@@ -36,6 +37,13 @@ class CardPicture:
         """Return a server's pieces of some kinds. Those above the cards belong to 0."""
         every = self.by_id.items()
         return {name: piece for name, piece in every if name.owner == owner and name.kind in kinds}
+
+    def in_line_with(self, other: "CardPicture", server: int) -> "CardPicture":
+        """Return only a server's card, at the height that it has in another picture."""
+        down = other.by_id[head_of(server)].box.y - self.by_id[head_of(server)].box.y
+        own = [piece for name, piece in self.by_id.items() if name.owner == server]
+        pieces = [replace(piece, box=piece.box.moved(0, down)) for piece in own] if down else own
+        return attrs.evolve(self, pieces=pieces)
 
     def cell(self, server: int, index: int) -> Box | None:
         """Return the place of a server's tile, even an empty one, or None if it's folded."""

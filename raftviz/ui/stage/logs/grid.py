@@ -233,6 +233,11 @@ class LogGrid(msgspec.Struct, frozen=True, gc=False):
         """The indexes that have a column."""
         return [column.first for column in self.shape.columns if not column.is_fold]
 
+    @property
+    def layout(self) -> tuple[object, ...]:
+        """All that decides where tiles and values stand."""
+        return self.shape, self.places, self.machine
+
     def cell(self, index: int, at: int, *, is_crashed: bool = False) -> Box | None:
         """Return the rectangle of a tile in the row ``at``, or None if it is folded or hidden.
 

@@ -16,6 +16,8 @@ from raftviz.ui.stage.motion.piece_id import PieceId
 
 _AFTER_COMMIT_MS = 90
 
+_BELOW_TILES = "note", "facts", "struck", "sessions", "members", "read flag"
+
 
 def applied(
     old: CardPicture, new: CardPicture, server: int, indexes: Sequence[int]
@@ -44,10 +46,23 @@ def applied(
     ]
     actors += [actor(chip, gestures.TAKE_SEAT.new) for chip in arriving]
     tiles = [new.by_id.get(PieceId("tile", index, server)) for index in indexes]
-    actors += _copies(new, name, [tile for tile in tiles if tile and _has_effect(tile)], arriving)
+    copies = [*_copies(new, name, [tile for tile in tiles if tile and _has_effect(tile)], arriving)]
     is_sliding = any(tile and tile.id not in old.by_id for tile in tiles)
     delay_ms = gestures.duration_ms(gestures.SLIDE) if is_sliding else _AFTER_COMMIT_MS
     yield Motion((name,), tuple(replace(it, delay_ms=delay_ms) for it in actors))
+    if copies:
+        yield Motion((_lane_of(server),), tuple(replace(it, delay_ms=delay_ms) for it in copies))
+
+
+def lanes_taken(old: CardPicture, new: CardPicture) -> Iterator[Motion]:
+    """End the travels of copies on the cards where something has appeared below the tiles."""
+    arrived = new.by_id.keys() - old.by_id.keys()
+    if servers := {name.owner for name in arrived if name.kind in _BELOW_TILES}:
+        yield Motion(tuple(map(_lane_of, sorted(servers))))
+
+
+def _lane_of(server: int) -> PieceId:
+    return PieceId("lane", owner=server)
 
 
 def _chips(picture: CardPicture, name: PieceId) -> dict[tuple[str, str], Chip]:

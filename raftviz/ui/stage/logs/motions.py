@@ -13,7 +13,7 @@ from raftviz.ui.stage.logs import motion_shapes as shapes
 from raftviz.ui.stage.logs import tile_motions
 from raftviz.ui.stage.logs.card_picture import CardPicture, head_of, row_of, seen_from
 from raftviz.ui.stage.logs.grid import SYMBOL
-from raftviz.ui.stage.logs.machine_motions import applied
+from raftviz.ui.stage.logs.machine_motions import applied, lanes_taken
 from raftviz.ui.stage.logs.pieces import HeadLook, Piece
 from raftviz.ui.stage.motion import gestures
 from raftviz.ui.stage.motion.actors import Actor, Motion
@@ -31,16 +31,13 @@ _SWAPS = {
 }
 """How these pieces appear and change. A saved entry comes down onto the disk, and a flag unfurls from its pole."""
 
-_LOST_IN_CRASH = "card", "tile", "machine", "sessions"
+_LOST_IN_CRASH = "card", "tile", "struck", "machine", "sessions"
 
 
 def card_motions(old: CardPicture, new: CardPicture, cues: Sequence[Cue]) -> Iterator[Motion]:
     """Yield the motions for the events between two pictures."""
-    has_other_columns = old.grid.shape.columns != new.grid.shape.columns
-    ways = tile_motions.column_ways(old, new) if cues and has_other_columns else {}
-    if old.grid.indexes != new.grid.indexes:
-        # Tiles that are still on their way would miss their places.
-        yield Motion(tuple(row_of(owner) for owner in sorted({name.owner for name in new.by_id})))
+    ways = tile_motions.column_ways(old, new) if cues else {}
+    yield from lanes_taken(old, new)
     if ways:
         yield from tile_motions.folded(old, new, ways)
     elif cues:
@@ -48,7 +45,7 @@ def card_motions(old: CardPicture, new: CardPicture, cues: Sequence[Cue]) -> Ite
     for server in dict.fromkeys(cue.part for cue in cues):
         if head_of(server) in old.by_id and head_of(server) in new.by_id:
             own = [cue for cue in cues if cue.part == server]
-            yield from _card(old, new, own, is_folding=bool(ways))
+            yield from _card(old.in_line_with(new, server), new, own, is_folding=bool(ways))
 
 
 def _headings(old: CardPicture, new: CardPicture) -> Iterator[Motion]:

@@ -1,6 +1,7 @@
 """Paints the cards in the window, from stored images of their pieces."""
 
 from functools import partial
+from operator import attrgetter
 
 from PySide6.QtCore import QPointF, QRectF
 from PySide6.QtGui import QColor, QPainter, QPixmap
@@ -20,7 +21,7 @@ class LogsRenderer:
     def __init__(self, style: Style) -> None:
         self._style = style
         self._kept = PixmapCache()
-        self._actors = ActorPainter(style.theme, style.font.family())
+        self._actors = ActorPainter(style.theme, style.font.family(), attrgetter("wide", "high"))
         self._stamped: tuple[list[Piece], float] | None = None
         self._stamps: list[tuple[QPointF, QPixmap]] = []
 

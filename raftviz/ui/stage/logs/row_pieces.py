@@ -136,7 +136,7 @@ def beside_tiles(
         if lines > 1 and not row.note:
             first = first._replace(h=2 * first.h)
         line = FactsLook(facts, size, not lines, grid.room.facts_ink)
-        yield Piece(line, widest_span(first, taken))
+        yield Piece(line, widest_span(first, taken), id=PieceId("facts"))
     elif lines > 1 and row.note and all(map(second.touches, taken)):
         # A long note can use both lines.
         is_long = 0.9 * text_width(" · ".join(row.note.lines), size) > second.w
@@ -144,7 +144,7 @@ def beside_tiles(
             second = first._replace(y=second.y - second.h, h=2 * second.h)
     if row.note:
         look = NoteLook(row.note, size, facts if lines < 2 else (), is_beside=not lines)
-        yield Piece(look, widest_span(second, taken))
+        yield Piece(look, widest_span(second, taken), id=PieceId("note"))
 
 
 def _sessions(row: LogRow, grid: LogGrid, facts: tuple[str, ...], taken: list[Box]) -> list[Piece]:

@@ -116,9 +116,13 @@ def filled(old: CardPicture, new: CardPicture, server: int) -> Iterator[Motion]:
 def column_ways(old: CardPicture, new: CardPicture) -> dict[int, float]:
     """Return how far to the right each column has stood, if the log folds. Otherwise, tiles could collide."""
     before = {column.first: column for column in old.grid.shape.columns if not column.is_fold}
-    ways, way = {}, 0.0
+    if before.keys() <= set(new.grid.indexes):
+        return {}
+    ways: dict[int, float] = {}
+    way = 0.0
     for column in new.grid.shape.columns:
-        if column.is_fold:
+        if column.is_fold:  # The columns before it would pass over its label.
+            ways, way = {}, 0.0
             continue
         if earlier := before.get(column.first):
             way = earlier.x + earlier.w / 2 - column.x - column.w / 2
@@ -138,9 +142,9 @@ def folded(old: CardPicture, new: CardPicture, ways: dict[int, float]) -> Iterat
     assert column is not None
     right = max(shape.right, old.grid.shape.right)
     window = Box(column.x - 1, 0, right + 2 - column.x, new.grid.room.height)
-    heads = [name for name in new.by_id if name.kind == "head"]
+    heads = [name for name in new.by_id if name.kind == "head" and name in old.by_id]
     resting = max([index for index in indexes if index < first], default=0)
-    for owner in (0, *[head.owner for head in heads]):
+    for owner in (0, *[head.owner for head in heads]) if heads else ():
         slot, anchor = PieceId("slot", owner=owner), head_of(owner) if owner else heads[0]
         moving = [name for name in new.by_id if name.owner == owner and name.column in ways]
         actors = [Actor(slot, gestures.WAIT)]
@@ -150,6 +154,6 @@ def folded(old: CardPicture, new: CardPicture, ways: dict[int, float]) -> Iterat
         for name, piece in old.by_id.items():
             if name.owner == owner and resting < name.column < first:
                 box = piece.box.moved(-ways[first], 0)
-                ghost = new.ghost(anchor, replace(piece, box=box), gestures.GLIDE)
+                ghost = old.ghost(anchor, replace(piece, box=box), gestures.GLIDE)
                 actors.append(replace(ghost, way=(ways[first], 0), window=seen_from(box, window)))
         yield Motion((row_of(owner), slot, *moving), tuple(actors))

@@ -455,7 +455,7 @@ class LogsView(PaintedArea):
             return
         if self._picture is None or not self.motions.is_busy:
             self._picture = CardPicture(self.pieces(), self._grid, QtTypeface(self.font().family()))
-        cast = self.motions.cast(self._picture, card_motions)
+        cast = self.motions.cast(self._picture, self._grid.layout, card_motions)
         self._renderer.paint(painter, area, self._picture.pieces, cast)
 
     def pieces(self) -> list[Piece]:

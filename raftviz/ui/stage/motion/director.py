@@ -49,7 +49,7 @@ class MotionDirector(QObject):
     def follow(self, state: StageState) -> None:
         """Advance to the present frame, which shows this state."""
         before, self._state = self._state, state
-        if before is None or self.source is None or not self._leads_on(self.source, before, state):
+        if self.source is None or not self._leads_on(self.source, before, state) or before is None:
             self.now_ms = None
             for player in self._players:
                 player.stop(is_jump=True)
@@ -64,10 +64,11 @@ class MotionDirector(QObject):
                 player.stop(is_jump=False)
             player.cue(cues)
 
-    def _leads_on(self, source: SessionPlayer, before: StageState, state: StageState) -> bool:
+    def _leads_on(self, source: SessionPlayer, before: StageState | None, state: StageState) -> bool:
         playback, jumps = source.session.playback, source.session.jumps
         has_jumped, self._jumps = jumps != self._jumps, jumps
-        if self.is_reduced or (playback.playing and (playback.speed or 0) >= TOO_FAST):
+        is_fast = playback.playing and (playback.speed or 0) >= TOO_FAST
+        if before is None or self.is_reduced or is_fast:
             return False
         if state is before:
             return True

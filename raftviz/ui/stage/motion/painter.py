@@ -1,13 +1,13 @@
 """Paints actors with Qt, from stored images of their shapes."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QPainter
 
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import paint_placed, qt_path
-from raftviz.ui.base.theme.primitives import circle
+from raftviz.ui.base.theme.primitives import Point, circle
 from raftviz.ui.base.theme.shape import Placed, Shape
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.pixmap_cache import PixmapCache
@@ -18,7 +18,9 @@ from raftviz.ui.stage.motion.gestures import AT_REST, Pose
 class ActorPainter:
     """Paints actors for one theme and one font."""
 
-    def __init__(self, theme: Theme, family: str) -> None:
+    def __init__(self, theme: Theme, family: str, size_of: Callable[[Shape], Point]) -> None:
+        """``size_of`` gives an image the size that it has at rest, so that it lies on the same pixels."""
+        self._size_of = size_of
         self._theme, self._family = theme, family
         self._images = PixmapCache()
 
@@ -33,7 +35,8 @@ class ActorPainter:
 
     def _paint_actor(self, p: QPainter, actor: Actor, pose: Pose, resting: Placed) -> None:
         shape, x, y = resting
-        own = Box.around(0, 0, shape.wide / 2, shape.high / 2)
+        wide, high = self._size_of(shape)
+        own = Box.around(0, 0, wide / 2, high / 2)
         _clip(p, actor, pose, (actor.window or own).moved(x, y))
         x += pose.way * actor.way[0] + pose.aside * actor.aside[0]
         y += pose.way * actor.way[1] + pose.aside * actor.aside[1]

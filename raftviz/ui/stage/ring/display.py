@@ -196,7 +196,7 @@ class RingDisplay(QWidget):
             # If the widget is painted into an image, this is not the pixel ratio of the screen.
             painter = self._painter_for(p.deviceTransform().m11())
             plan = partial(ring_motions, QtTypeface(painter.family))
-            painter.paint(p, picture, self.motions.cast(picture, plan))
+            painter.paint(p, picture, self.motions.cast(picture, picture.plan.servers, plan))
 
     def _painter_for(self, ratio: float) -> Painter:
         """Return a painter for the current theme and font, and for a device pixel ratio."""
@@ -210,6 +210,5 @@ class RingDisplay(QWidget):
     def resizeEvent(self, event: QtGui.QResizeEvent) -> None:
         """Adapt the diagram to the new size of the widget."""
         self.planner.place_bar()
-        self.motions.stop(is_jump=True)
         self._renew()
         super().resizeEvent(event)

@@ -39,7 +39,7 @@ class Painter:
         self._ground = GroundLayer(theme, family, ratio)
         self._dots = DotLayer(self.atlas)
         self._arcs = Arcs(self.atlas)
-        self._actors = ActorPainter(theme, family)
+        self._actors = ActorPainter(theme, family, self.atlas.size_of)
         self._kept: dict[str, tuple[object, list[float]]] = {}
         """For each layer that seldom changes: what it shows, and its sprites."""
 

@@ -70,11 +70,16 @@ class Atlas:
         """Return the position of a symbol. If the atlas does not contain the symbol yet, paint it."""
         cell = self._cells.get(shape.key)
         if cell is None:
-            wide, high = (2 * ceil(side * self.ratio / 2) for side in (shape.wide, shape.high))
+            wide, high = (round(side * self.ratio) for side in self.size_of(shape))
             cell = self._cells[shape.key] = self._place(wide, high)
             with self._painter(cell) as p:
                 paint_placed(p, (shape, 0, 0), self.theme, self.family)
         return cell
+
+    def size_of(self, shape: Shape) -> tuple[float, float]:
+        """Return the size of a symbol's image. An even number of device pixels has its center between two."""
+        pair = 2 / self.ratio
+        return pair * ceil(shape.wide / pair), pair * ceil(shape.high / pair)
 
     def _place(self, w: int, h: int) -> Cell:
         """Reserve room for a new symbol. If necessary, make the pixmap larger."""

@@ -175,9 +175,10 @@ class LogTracks:
         before, self._scene = self._scene, scene
         if before is None or self._grid is None:
             return
-        has_other_columns = grid.shape.columns != self._grid.shape.columns
-        if cues or has_other_columns:
-            servers = None if has_other_columns else {cue.part for cue in cues}
+        if has_other_layout := grid.layout != self._grid.layout:
+            self._motions.end_all(count)
+        if cues:
+            servers = None if has_other_layout else {cue.part for cue in cues}
             old = CardPicture(scene_pieces(before, servers), self._grid, self._typeface)
             new = CardPicture(scene_pieces(scene, servers), grid, self._typeface)
             self._motions.observe(count, card_motions(old, new, cues))

@@ -18,12 +18,17 @@ class MotionTrack:
 
     def __init__(self, symbols: ShapeSymbols) -> None:
         self._symbols, self._gestures = symbols, Table()
+        self._cuts: dict[int, bool] = {}
         self._by_count: dict[int, list[Hashable]] = {}
 
     @property
     def data(self) -> dict[str, object]:
-        """The gestures, and the motions that start after each number of events."""
-        return {"gestures": self._gestures.rows, "starts": self._by_count}
+        """The gestures, and after each number of events whether all motions end, and which start."""
+        return {"gestures": self._gestures.rows, "cuts": self._cuts, "starts": self._by_count}
+
+    def end_all(self, count: int) -> None:
+        """End the earlier motions after a number of events, because they'd miss their places."""
+        self._cuts[count] = True
 
     def observe(self, count: int, motions: Iterable[Motion]) -> None:
         """Add the motions that start after a number of events."""

@@ -60,12 +60,14 @@ def moved_kinds(viewer: Viewer) -> set[str]:
 
 
 def test_a_read_unfurls_its_flag():
-    viewer = Viewer(BOOKED, "request seats to S1\nrun 50ms", reads="index")
+    viewer = Viewer(ELECTED, "request get x to S1\nrun 50ms", reads="index", machine="map")
     assert {"read flag", "read pole"} <= moved_kinds(viewer)
 
 
 def test_servers_that_disagree_about_the_members_uncover_their_pointers():
-    assert "members" in moved_kinds(Viewer(ELECTED, "members S1 S2\nrun 50ms", size=(1200, 600)))
+    viewer = Viewer(ELECTED, "members S1 S2\nrun 50ms", size=(1200, 600))
+    viewer.stage.logs.reserve.keep(2)
+    assert "members" in moved_kinds(viewer)
 
 
 @pytest.mark.parametrize(("detail", "kind"), [("memory", "disk tile"), ("sessions", "sessions")])

@@ -96,7 +96,7 @@ class Viewer:
     def sightings(self) -> Iterator[Sighting]:
         """Yield all that the cards show now."""
         picture = self.stage.logs._picture
-        cast = self.stage.logs.motions.cast(picture, card_motions)
+        cast = self.stage.logs.motions.cast(picture, picture.grid.layout, card_motions)
         for piece in picture.pieces:
             if piece.id not in cast.hidden:
                 yield Sighting(piece.look, piece.box)
