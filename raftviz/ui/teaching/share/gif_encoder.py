@@ -23,8 +23,11 @@ _COLORS = 255
 
 _UNCHANGED = 255
 
+_PASSING_MS = 1_000
+"""A color that a pixel keeps for less time belongs to something that moves."""
+
 _EXACT = 128
-"""The number of colors that the palette contains exactly: the most frequent colors.
+"""The number of colors that the palette contains exactly: those with the most weight.
 
 The rest of the palette approximates all other colors.
 """
@@ -37,22 +40,34 @@ class GifEncoder:
         self._frames: list[tuple[Places, Pixels, int]] = []
         """For each frame: the positions of changed pixels, their colors, and the duration in ms."""
         self._last: Pixels | None = None
-        self._colors = np.zeros(1 << 24, np.uint32)
-        """For each color, the number of pixels with this color in all frames."""
+        self._colors = np.zeros(1 << 24, np.float32)
+        """The weight of each color. It grows with each pixel that has it, and much more if this pixel keeps it."""
+        self._ages_ms = np.zeros(0, np.float32)
+        """For how many ms each pixel has had its color."""
 
     def add(self, pixels: Pixels, duration_ms: int) -> None:
         """Add a frame that is visible for ``duration_ms``."""
         is_changed = np.ones(pixels.shape, bool) if self._last is None else pixels != self._last
         changed = pixels[is_changed]
-        np.add.at(self._colors, changed, 1)
         places = np.flatnonzero(is_changed).astype(np.uint32)
+        if self._last is None:
+            self._ages_ms = np.zeros(pixels.size, np.float32)
+        else:
+            self._weigh(self._last.flat[places], self._ages_ms[places])
+        self._ages_ms[places] = 0
+        self._ages_ms += duration_ms
         self._frames.append((places, changed, duration_ms))
         self._last = pixels
+
+    def _weigh(self, colors: Pixels, ages_ms: NDArray[np.float32]) -> None:
+        """Note how long pixels have kept their colors. The passing tints of motions mustn't crowd out the others."""
+        np.add.at(self._colors, colors, ages_ms * np.minimum(ages_ms, _PASSING_MS))
 
     def encode(self) -> Iterator[bytes]:
         """Yield the parts of the file: a header, one part for each frame, and an end marker."""
         assert self._last is not None
         height, width = self._last.shape
+        self._weigh(self._last.ravel(), self._ages_ms)
         palette = self._palette()
         yield _header(width, height, palette)
         indexes = _indexes(self._used(), palette)
@@ -67,9 +82,9 @@ class GifEncoder:
         return np.flatnonzero(self._colors).astype(np.uint32)
 
     def _palette(self) -> Pixels:
-        """Return a palette with the most frequent colors, and approximations of the others."""
+        """Return a palette with the weightiest colors, and approximations of the others."""
         used = self._used()
-        frequent = used[np.argsort(-self._colors[used].astype(np.int64), kind="stable")]
+        frequent = used[np.argsort(-self._colors[used], kind="stable")]
         if len(frequent) <= _COLORS:
             return frequent
         rest = Image.fromarray(_channels(frequent[np.newaxis, _EXACT:]))

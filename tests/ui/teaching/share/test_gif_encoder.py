@@ -49,5 +49,14 @@ def test_if_colors_are_reduced_frequent_colors_stay_exact() -> None:
     assert (np.abs((found[:10] & 0xFF).astype(int) - (frame[:10] & 0xFF).astype(int)) <= 4).all()
 
 
+@pytest.mark.slow
+def test_passing_tints_do_not_crowd_out_a_small_color_that_stays() -> None:
+    frames = [filled(tint) for tint in np.random.default_rng(1).integers(1 << 24, size=1000)]
+    for frame in frames:
+        frame[0, :3] = RED
+
+    assert all((frame[0, :3] == RED).all() for frame in shown(encoded(*frames)))
+
+
 def test_the_animation_repeats_forever() -> None:
     assert encoded(filled(WHITE), filled(BLUE)).info["loop"] == 0
