@@ -99,6 +99,10 @@ class Prediction:
             return moment.count <= self.asked.count
         return moment.time_us <= self.asked.time_us
 
+    def has_answer_at(self, moment: Moment) -> bool:
+        """Return whether readers reach a moment only after they have answered."""
+        return moment.branch is self.asked.branch and moment.count > self.asked.count
+
     def is_open_at(self, moment: Moment) -> bool:
         """Return whether readers can see a moment before they see the answer."""
         if moment.branch is self.known.branch:
@@ -253,8 +257,12 @@ class SharedRun:
                 yield attrs.evolve(moment, secrecy=asking.seen_from(viewpoint))
             elif any(prediction.is_asked_after(moment) for prediction in unanswered):
                 yield attrs.evolve(moment, secrecy=asking)
+            elif not unanswered:
+                yield moment
+            elif all(prediction.has_answer_at(moment) for prediction in unanswered):
+                yield attrs.evolve(moment, secrecy=playing.on_way_to(self.secrecy))
             else:
-                yield attrs.evolve(moment, secrecy=playing) if unanswered else moment
+                yield attrs.evolve(moment, secrecy=playing)
 
 
 def sides_of(session: Session) -> tuple[HistoryCursor, ...]:

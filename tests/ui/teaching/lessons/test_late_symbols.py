@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from pathlib import Path
 
+import attrs
 import pytest
 
 from raftviz.core.session.session import Session
@@ -12,6 +13,7 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.blocks import ViewDirective
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.course import shipped_lessons
 from tests.ui.teaching.classes.class_votes import ask
 from tests.ui.teaching.classes.class_window import press
@@ -114,6 +116,16 @@ def test_an_answer_plays_without_hints_or_later_events(tmp_path):
     run = LessonRun(written(tmp_path, QUESTION).parse())
     run.session.seek_event(run.questions.answer(0).count - 2)
     assert run.secrecy.awaits_prediction
+
+
+def test_a_shared_page_shows_a_symbol_with_its_event_and_not_before_the_answer(tmp_path):
+    lesson = written(tmp_path, QUESTION).parse()
+    shared, session = shared_step(lesson, 0), LessonRun(lesson).session
+    moments = [*shared.moments(shared.stretches[0])]
+    at_rest = [attrs.evolve(moment, secrecy=moments[-1].secrecy) for moment in moments]
+    shown = [SKIP in symbols_at(moment, session) for moment in moments]
+    assert shown == [SKIP in symbols_at(moment, session) for moment in at_rest]
+    assert (shown[0], shown[-2]) == (False, True)
 
 
 def test_no_symbol_of_a_slide_is_late(person: Person, tmp_path):
