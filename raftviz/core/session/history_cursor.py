@@ -69,8 +69,8 @@ class HistoryCursor(BranchSimulator):
         """
         self.has_passed_events = False
         """Whether the last step could go past a disk write, so that the sentence tells its cause."""
-        self.jumps = 0
-        """How often the cursor was put somewhere, instead of playing or stepping there."""
+        self.jumped_to: Cursor | None = None
+        """Where the cursor was put last, instead of playing or stepping there."""
         self._rests_at: Cursor | None = None
         self._time_us = 0.0
         self._milestones = Milestones(history, checker)
@@ -366,12 +366,12 @@ class HistoryCursor(BranchSimulator):
         time_us = min(max(self.branch.begins_us, time_us), self.end_of(self.branch))
         self._time_us = float(time_us)
         self.count = self.branch.count_at(self._time_us)
-        self.jumps += 1
+        self.jumped_to = self.cursor
 
     def seek_event(self, number: int) -> None:
         """Move to the position after the event with the index ``number``."""
         self._go_to_count(min(max(0, number + 1), len(self.branch)))
-        self.jumps += 1
+        self.jumped_to = self.cursor
 
     def go_to_start(self) -> None:
         """Move to the start of the branch. If it begins on the whiteboard, this is after the switch."""
@@ -394,9 +394,11 @@ class HistoryCursor(BranchSimulator):
         After an undo, a new branch can replace the branch of this position. Then move to the new
         branch.
         """
+        has_moved = cursor.count != self.count
         self.branch = self.visible_branch(cursor.branch)
         self.count, self._time_us = cursor.count, cursor.time_us
-        self.jumps += 1
+        if has_moved:
+            self.jumped_to = self.cursor
 
     def leave_hidden_branch(self) -> None:
         """If the branch was deleted, show the most similar visible branch instead."""
@@ -428,4 +430,4 @@ class HistoryCursor(BranchSimulator):
     def _go_to_count(self, count: int) -> None:
         self.count = count
         self._time_us = float(self.branch.time_at(count))
-        self._stepped_to, self.has_passed_events = self.cursor, False
+        self._stepped_to, self.has_passed_events, self.jumped_to = self.cursor, False, None

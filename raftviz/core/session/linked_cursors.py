@@ -253,6 +253,7 @@ class LinkedCursors:
         ]
         side, _ = next(align_events(*rest))
         self._go(left.count + (Side.LEFT in side), right.count + (Side.RIGHT in side), next_us)
+        self.session.jumped_to = None
 
     def step_back(self) -> None:
         """Move to the position before the previous event, which can be in the left or in the right branch.

@@ -13,7 +13,7 @@ from raftviz.ui.base.theme.primitives import (
     rounded,
 )
 from raftviz.ui.base.theme.shape import Draw, Shape
-from raftviz.ui.base.theme.theme import Theme, first_with_color
+from raftviz.ui.base.theme.theme import Theme, blend, first_with_color
 from raftviz.ui.base.theme.tile_shape import corner_of
 from raftviz.ui.stage.logs.card_glyphs import Chip, card_corner, draw_chip, draw_omission
 from raftviz.ui.stage.logs.glyphs import draw_look
@@ -23,7 +23,7 @@ from raftviz.ui.stage.logs.pieces import HeadLook, Look, MachineLook
 _EDGE = 2
 """A drawing can reach this many pixels beyond its box."""
 
-_GLOW_BANDS = 16
+_GLOW_BANDS = 10
 """A glow fades along its card in this many steps."""
 
 
@@ -62,9 +62,10 @@ def glow(term: int, card: Box) -> Shape:
 
     def draw(theme: Theme, _: Typeface) -> Drawing:
         colors = theme.term(term)
+        tint = blend(colors.fill, colors.line, 0.18 * theme.dark)
         for band in range(_GLOW_BANDS):
-            lit = Box(0, 0, card.w * (0.2 + 0.5 * band / _GLOW_BANDS), card.h).grown(-2, -2)
-            yield Figure(rounded(lit, card_corner(card)), fill=colors.line, opacity=0.02)
+            lit = Box(0, 0, card.w * (0.08 + 0.45 * band / _GLOW_BANDS), card.h).grown(-2, -2)
+            yield Figure(rounded(lit, card_corner(card)), fill=tint, opacity=0.12)
 
     return _in_box(("glow", first_with_color(term)), card, draw)
 

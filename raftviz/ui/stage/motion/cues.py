@@ -126,7 +126,7 @@ def _seen(state: StageState, host: Host) -> tuple[object, ...]:
         (log.snapshot_index, log.last_index, log.last_term),
         server.current_term if "terms" in details or "roles" in details else None,
         type(server.role) if "roles" in details else None,
-        server.voted_for if "votes" in details else None,
+        server.voted_for if state.moment.secrecy.shows_votes else None,
         known_commit(state, host),
         server.last_applied if state.moment.secrecy.shows_values else None,
     )
@@ -138,7 +138,7 @@ def _notable_check(state: StageState, number: int) -> ConsistencyCheck | None:
     check = check_in(moment.branch, number)
     if check is None or moment.secrecy.hides_marks or moment.hides_bug:
         return None
-    if moment.secrecy.untaught & {"terms", "log_checks"}:
+    if moment.secrecy.untaught & {"terms", "log_checks"} or "log_checks" not in state.details:
         return None
     return check if not check.matches or _follows_rejection(moment.branch, number) else None
 

@@ -32,7 +32,6 @@ class MotionDirector(QObject):
         """The real time of the present frame, or None if it must be still."""
         self._players = players
         self._state: StageState | None = None
-        self._jumps = 0
         self._timer = QTimer(self, singleShot=True, timerType=Qt.TimerType.PreciseTimer)
         self._timer.timeout.connect(paint_frame)
 
@@ -49,7 +48,7 @@ class MotionDirector(QObject):
     def follow(self, state: StageState) -> None:
         """Advance to the present frame, which shows this state."""
         before, self._state = self._state, state
-        if self.source is None or not self._leads_on(self.source, before, state) or before is None:
+        if before is None or self.source is None or not self._leads_on(self.source, before, state):
             self.now_ms = None
             for player in self._players:
                 player.stop(is_jump=True)
@@ -64,16 +63,16 @@ class MotionDirector(QObject):
                 player.stop(is_jump=False)
             player.cue(cues)
 
-    def _leads_on(self, source: SessionPlayer, before: StageState | None, state: StageState) -> bool:
-        playback, jumps = source.session.playback, source.session.jumps
-        has_jumped, self._jumps = jumps != self._jumps, jumps
-        is_fast = playback.playing and (playback.speed or 0) >= TOO_FAST
-        if before is None or self.is_reduced or is_fast:
+    def _leads_on(self, source: SessionPlayer, before: StageState, state: StageState) -> bool:
+        session, playback = source.session, source.session.playback
+        if self.is_reduced or (playback.playing and (playback.speed or 0) >= TOO_FAST):
             return False
         if state is before:
             return True
-        is_jump = has_jumped and not playback.playing and state.moment.count != before.moment.count
-        return not is_jump and is_continuous(before.moment, state.moment)
+        has_events = state.moment.count != before.moment.count
+        if has_events and session.jumped_to == session.cursor and not playback.playing:
+            return False
+        return is_continuous(before.moment, state.moment)
 
     def ask_for_frame(self, *, is_playing: bool) -> None:
         """Have another frame painted soon, unless playback does that."""

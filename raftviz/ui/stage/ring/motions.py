@@ -184,8 +184,9 @@ def _lost(old: ClusterPicture, new: ClusterPicture, lost: LostMessage) -> Iterat
     end = token.trajectory.sign(lost.time_us)
     at, size = (end.x, end.y), new.plan.token
     actors = [Actor(TOP, gestures.DROP, shapes.message(token.face), at, (0, 3 * size))]
-    curve = loss_sign(new.plan, lost).curve.curve
-    if all(loss.curve.curve != curve for loss in new.losses):
-        actors.insert(0, Actor(TOP, gestures.CROSS, motion_shapes.cross(size), at))
+    loss = loss_sign(new.plan, lost)
+    if all(shown.curve != loss.curve for shown in new.losses):
+        place = loss.curve.curve.at(loss.place)
+        actors.insert(0, Actor(TOP, gestures.CROSS, motion_shapes.cross(size), place))
     source, target = lost.message.link
     yield Motion((PieceId("loss", target, source),), tuple(actors))

@@ -79,8 +79,8 @@ from raftviz.ui.teaching.share.stage_tracks import StageTracks
 from raftviz.ui.teaching.share.staged_diagrams import sheet_tracks
 from raftviz.ui.teaching.share.story_pictures import Preparing, wrong_decisions
 
-MAX_SYMBOLS = 100_000
-"""The maximum number of different symbols in a page. Each command needs about fifteen."""
+MAX_SYMBOLS = 170_000
+"""The maximum number of different symbols in a page. With its motions, each command needs about 25."""
 
 STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 """The size of the stage of one run, and of each side of a comparison. A page scales it to the screen."""

@@ -27,9 +27,17 @@ CROWD = ELECTED + "".join(f"\nrequest book {name} to S1\nrun 60ms" for name in 2
 
 EVENTS = {
     "append": (ELECTED, BOOKING, {gestures.GLOW, gestures.RIPPLE, gestures.SLIDE}),
-    "commit": (ELECTED, BOOKING, {gestures.COUNT.new, gestures.FILL.new, gestures.SHUT, gestures.RISE}),
+    "commit": (
+        ELECTED,
+        BOOKING,
+        {gestures.COUNT.new, gestures.FILL.new, gestures.SHUT, gestures.RISE},
+    ),
     "apply and answer": (ELECTED, BOOKING, {gestures.CARRY, gestures.TAKE_SEAT.new, gestures.POP}),
-    "repair": (CONFLICT, "heal\nrun 130ms", {gestures.SHAKE, gestures.VERDICT, gestures.STRIKE.old}),
+    "repair": (
+        CONFLICT,
+        "heal\nrun 130ms",
+        {gestures.SHAKE, gestures.VERDICT, gestures.STRIKE.old},
+    ),
     "fold": (CROWD, "request book Gus to S1\nrun 20ms", {gestures.GLIDE}),
     "election": (
         ELECTED,
@@ -75,7 +83,9 @@ def test_a_saved_entry_and_a_new_session_move_where_they_are_shown(detail, kind)
     viewer = Viewer(ELECTED, BOOKING, size=(1200, 600), sessions=3)
     show = viewer.stage.show_moment
     details = {"details": USUAL_DETAILS | {detail}, "given": frozenset({detail})}
-    viewer.stage.show_moment = lambda moment, subject: show(with_secrecy(moment, **details), subject)
+    viewer.stage.show_moment = lambda moment, subject: show(
+        with_secrecy(moment, **details), subject
+    )
     assert kind in moved_kinds(viewer)
 
 
@@ -157,8 +167,9 @@ def with_secrecy(moment, **changes):
 
 
 def test_a_hidden_commit_moves_nothing():
-    viewer = Viewer(f"{ELECTED}\nrequest book Ann to S1\nrun 45ms", "run 100ms")
-    assert gestures.FILL.new in Viewer(f"{ELECTED}\nrequest book Ann to S1\nrun 45ms", "run 100ms").gestures_ahead()
+    run = f"{ELECTED}\nrequest book Ann to S1\nrun 45ms", "run 100ms"
+    assert gestures.FILL.new in Viewer(*run).gestures_ahead()
+    viewer = Viewer(*run)
     show, details = viewer.stage.show_moment, USUAL_DETAILS - {"commits", "values", "clients"}
     hidden = {"details": details, "withheld": USUAL_DETAILS - details}
     viewer.stage.show_moment = lambda moment, subject: show(with_secrecy(moment, **hidden), subject)
@@ -169,7 +180,9 @@ def test_a_hidden_commit_moves_nothing():
 def test_an_open_question_gets_no_pulse_and_no_verdict():
     viewer = Viewer(CONFLICT, "heal\nrun 130ms")
     show = viewer.stage.show_moment
-    viewer.stage.show_moment = lambda moment, subject: show(with_secrecy(moment, phase=Phase.ASKED), subject)
+    viewer.stage.show_moment = lambda moment, subject: show(
+        with_secrecy(moment, phase=Phase.ASKED), subject
+    )
     hints = {gestures.GLOW, gestures.RIPPLE, gestures.SHAKE, gestures.VERDICT, gestures.STRIKE.old}
     assert not hints & viewer.gestures_ahead()
 

@@ -33,6 +33,12 @@ class Sighting(NamedTuple):
         return isinstance(self.look, TileLook | CommittedLook)
 
 
+def gestures_on(stage: Stage) -> set[Gesture]:
+    """Return the gestures of the running motions."""
+    running = [*stage.canvas.motions._running, *stage.logs.motions._running]
+    return {actor.gesture for motion, _, _ in running for actor in motion.actors}
+
+
 class Viewer:
     """Stands after the scenario ``before``, with the events of ``ahead`` still to come."""
 
@@ -81,13 +87,7 @@ class Viewer:
 
     @property
     def gestures(self) -> set[Gesture]:
-        players = self.stage.canvas.motions, self.stage.logs.motions
-        return {
-            actor.gesture
-            for player in players
-            for running in player._running
-            for actor in running.motion.actors
-        }
+        return gestures_on(self.stage)
 
     def pixels(self) -> np.ndarray:
         image = self.stage.grab().toImage()
