@@ -179,6 +179,14 @@ class StoryPlayer(QObject):
         return self._shown.sentence if self._shown else ""
 
     @property
+    def latest_sentence(self) -> str:
+        """The sentence of the last move that the picture has shown, or else the opening."""
+        if (stops := self._shown) is None:
+            return ""
+        told = stops.story.opening, *stops.story.run.texts[: stops.shown_moves]
+        return next(filter(None, reversed(told)), "")
+
+    @property
     def forward_text(self) -> str:
         """What ``forward`` does now, or an empty text if it does nothing."""
         if self._has_page(1):
@@ -220,6 +228,21 @@ class StoryPlayer(QObject):
         if stops is None or stops.story.endings:
             return self.endings is not None
         return stops.shown_moves == stops.story.moves
+
+    @property
+    def rests_at_end(self) -> bool:
+        """Whether the stage has shown all moves, and playback has stopped."""
+        stops = self._shown
+        if stops is None or stops.story.run.playback.playing:
+            return False
+        return stops.shown_moves == stops.story.moves
+
+    def go_to_harm(self) -> None:
+        """Begin to play, or show the picture after the last move."""
+        if self.story and self.has_begun:
+            self.show_stop(self.story.moves)
+        else:
+            self.play()
 
     def go_on(self) -> None:
         """Begin to play, skip to the turning stop, play the moves after it, or skip to the last stop."""
@@ -277,6 +300,8 @@ class StoryPlayer(QObject):
         endings = stops.story.endings if stops and stops.is_at_conclusion else None
         if self.endings and not (endings and self.endings.yours is endings[0]):
             self._remove_endings()
+        if stops and not stops.is_at_conclusion:
+            stops.leave_conclusion()
         if stops and endings and not self.endings:
             is_slide = controller.session.spoilers.is_slide
             self.endings = EndingsView(self._stage, stops.story, is_slide=is_slide)
@@ -288,7 +313,7 @@ class StoryPlayer(QObject):
             controller.show_given_caption(caption)
         if stops:
             self.told_moves = max(self.told_moves, stops.shown_moves)
-        place = stops and (stops.number, stops.forward_text, self.has_begun)
+        place = stops and (stops.number, stops.forward_text, self.has_begun, self.rests_at_end)
         state = self._stops, self.is_on_stage, self.is_searching, place
         if state != self._announced:
             self._announced = state

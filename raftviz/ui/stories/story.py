@@ -58,11 +58,24 @@ class SideStory:
     """On a slide, the text below both endings."""
     numbers: tuple[str, ...] = ()
     """The number beside each sentence, unless the sentences are simply counted."""
+    cause: str = ""
+    """Why the ``outcome`` has happened. It names neither Raft's answer nor Raft's rule."""
 
     @property
     def moves(self) -> int:
         """The number of moves."""
         return len(self.run.phrases)
+
+    @property
+    def tone(self) -> str:
+        """The tone of the outcome."""
+        return self.endings[0].tone if self.endings else "strong"
+
+
+def stopped_at_harm(story: SideStory) -> SideStory:
+    """Return a story that waits after its last move, so that its endings appear only on request."""
+    story.run.turning_stop = story.moves
+    return story
 
 
 class StoryStops:
@@ -153,6 +166,11 @@ class StoryStops:
             self._run.finish(min(number, self.story.moves) - 1)
         else:
             self._run.rewind()
+
+    def leave_conclusion(self) -> None:
+        """Note that the play bar has left the conclusion, so that playback waits before it again."""
+        if self._chosen == self.last and 0 < self._run.turning_stop == self.story.moves:
+            self._chosen = 0
 
     def forward(self) -> bool:
         """Finish the current move, play the next one, or conclude. At the last stop, return False."""

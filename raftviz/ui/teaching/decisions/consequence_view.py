@@ -105,8 +105,7 @@ class ConsequenceView(QWidget):
         self.story = GrowingStory()
         self.main = WrappingButton("")
         self.main.clicked.connect(self._press)
-        parts = self.story, *self._verdicts, *conclusion, self.main
-        column_layout(self, *parts, margins=0, spacing=8)
+        column_layout(self, *self._parts(), margins=0, spacing=8)
         self.setFocusProxy(self.main)
         self._shown = "", 0
         self._wants_focus = False
@@ -117,8 +116,15 @@ class ConsequenceView(QWidget):
         player.changed.connect(self._refresh)
         self._refresh()
 
+    def _parts(self) -> list[QWidget]:
+        return [self.story, *self._verdicts, *self._conclusion, self.main]
+
+    @property
+    def _is_over(self) -> bool:
+        return self._player.is_finished
+
     def _press(self) -> None:
-        if self._player.is_finished:
+        if self._is_over:
             self._go_on()
         else:
             self._player.go_on()
@@ -145,19 +151,23 @@ class ConsequenceView(QWidget):
         self.main.setAccessibleName(text)
         self.main.setAccessibleDescription(description)
         self.main.setEnabled(found is not None)
-        is_playing = player.has_begun and not (player.is_finished or player.is_at_turn)
+        is_playing = player.has_begun and not (self._is_over or player.is_at_turn)
         set_style_property(self.main, "primary", not is_playing)
-        self.story.setVisible(bool(found) and self._tells_moves and player.is_on_stage)
-        if found:
-            self.story.tell(found, player.told_moves, shows_endings=player.endings is not None)
+        self._tell(found)
         for widget in self._verdicts:
             widget.setVisible(found is not None and player.told_moves == found.moves)
         for widget in self._conclusion:
-            widget.setVisible(player.is_finished)
+            widget.setVisible(self._is_over)
         if (text, player.told_moves) != self._shown:
             self._wants_focus |= text != self._shown[0]
             self._scroller.start()
         self._shown = text, player.told_moves
+
+    def _tell(self, story: SideStory | None) -> None:
+        player = self._player
+        self.story.setVisible(bool(story) and self._tells_moves and player.is_on_stage)
+        if story:
+            self.story.tell(story, player.told_moves, shows_endings=player.endings is not None)
 
     def _scroll(self) -> None:
         """Keep the button visible. The keys must press it, and not go to the next question."""

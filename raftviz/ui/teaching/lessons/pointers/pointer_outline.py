@@ -25,9 +25,14 @@ class PointerOutline(QWidget):
         super().__init__(stage.window())
         self._stage = stage
         self._pointer: TextPointer | None = None
+        self._kept: list[TextPointer] = []
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
-        stage.canvas.renewed.connect(self.update)
+        stage.canvas.renewed.connect(self._follow_stage)
+
+    def _follow_stage(self) -> None:
+        self.setGeometry(self.window().rect())
+        self.update()
 
     def point_at(self, link: str) -> None:
         """Outline the target of a link. Any other text removes the outline."""
@@ -36,15 +41,24 @@ class PointerOutline(QWidget):
             self._pointer = read_pointer(link, MAX_SERVERS) if is_drawn else None
         except ScriptError:  # The check of the lesson reports this link.
             self._pointer = None
-        self.setGeometry(self.window().rect())
-        self.setVisible(self._pointer is not None)
+        self._show()
+
+    def keep(self, links: list[str]) -> None:
+        """Outline the targets of these links until the next call, wherever the student points."""
+        if links or self._kept:
+            self._kept = [read_pointer(link, MAX_SERVERS) for link in links]
+            self._show()
+
+    def _show(self) -> None:
+        self.setVisible(bool(self._pointer or self._kept))
         self.raise_()
-        self.update()
+        self._follow_stage()
 
     @property
     def places(self) -> list[PointedPlace]:
         """The outlined places."""
-        return pointed_places(self._pointer, self._stage) if self._pointer else []
+        pointers = filter(None, (self._pointer, *self._kept))
+        return [place for pointer in pointers for place in pointed_places(pointer, self._stage)]
 
     @guarded
     def paintEvent(self, event: QtGui.QPaintEvent) -> None:  # noqa: ARG002
