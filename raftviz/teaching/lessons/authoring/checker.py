@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.authoring.answer_checks import (
     check_answers,
 )
 from raftviz.teaching.lessons.authoring.diagram_checks import check_diagrams
+from raftviz.teaching.lessons.authoring.fix_checks import check_fix
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.authoring.lesson_length import (
     words_of,
@@ -154,7 +155,7 @@ def _check_play(lesson: Lesson, delay_us: int = 0) -> list[LessonFault]:
     found: list[LessonFault] = []
     for number, step in enumerate(lesson.steps):
         try:
-            faults = list(_check_step(run, number, step, delay_us))
+            faults = [*check_fix(lesson, step), *_check_step(run, number, step, delay_us)]
         except ScriptError as error:
             faults = [LessonFault(error.line or step.line, error.message)]
         found += [*check_answers(run), *faults]

@@ -29,6 +29,8 @@ _QUESTION_S = 30
 """The time in seconds in which students think about a question."""
 _MOVE_S = 20
 """The time in seconds in which students examine a move of a case."""
+_RULE_S = 20
+"""The time in seconds for each rule of a ``{fix}``. Students read all of them, and try some."""
 
 _FRAME_S = 0.25
 
@@ -52,6 +54,8 @@ def _text_s(step: LessonStep) -> float:
         words += sum(map(estimated_words, texts))
     moves = len(step.case.own_reasons) if step.case else 0
     work_s = _TASK_S * len(step.tasks) + _QUESTION_S * len(step.predictions) + _MOVE_S * moves
+    if step.fix:
+        work_s += _RULE_S * len(step.fix.options)
     return words / _WORDS_PER_S + work_s
 
 

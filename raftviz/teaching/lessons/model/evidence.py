@@ -15,7 +15,7 @@ import attrs
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.model.lesson import LessonStep
 
-ProgressKind = Literal["observe", "answer", "reveal", "measure", "play", "next"]
+ProgressKind = Literal["observe", "answer", "reveal", "measure", "play", "fix", "next"]
 
 
 class Forfeit(StrEnum):
@@ -51,6 +51,7 @@ class ProgressChange(NamedTuple):
     - ``measure``: the student finishes the measurement in the block with the index ``value``.
       For the goal of sliders, ``last`` is their ``positions_number``.
     - ``play``: the student plays the part of a history that waits for a click.
+    - ``fix``: Raft's rule has held in the step's ``{fix}``.
     - ``reveal``: the lesson shows the correct answer, and continues.
     - ``next``: the step with the index ``value`` begins. This change has no position.
     """

@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 from raftviz.teaching.lessons.model.need_words import needs_of_block
 from raftviz.teaching.lessons.model.passages import passages_in
@@ -111,6 +112,11 @@ class LessonStep:
     def case(self) -> CaseQuestion | None:
         """The case of the step, which is not posed yet, or None."""
         return next(iter(self.all(CaseQuestion)), None)
+
+    @property
+    def fix(self) -> Fix | None:
+        """The step's ``{fix}``, or None."""
+        return next(iter(self.all(Fix)), None)
 
     @property
     def has_work(self) -> bool:

@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
     ViewDirective,
 )
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import Question
 
 _STALE = "\ue000"
@@ -63,7 +64,7 @@ def acts_at_once(block: Block) -> bool:
 
 def is_work(block: Block) -> bool:
     """Return whether a block waits for the student."""
-    return isinstance(block, Question | PlayedAction | Task)
+    return isinstance(block, Question | PlayedAction | Task | Fix)
 
 
 def is_narration(block: Block) -> bool:
@@ -92,7 +93,7 @@ def plain_paragraphs(blocks: Iterable[Block]) -> list[str]:
                 texts += [text_of(token) for token in tokens if token.type == "inline"]
             case Task() | PlayedAction():
                 texts.append(block.sentence)
-            case Question():
+            case Question() | Fix():
                 texts.append(block.question)
     return [" ".join(text.split()) for text in texts if text.strip()]
 

@@ -105,6 +105,9 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
         elif found := _DIRECTIVE.match(line):
             fence, name = found[1], found[2].lower()
             is_kept, rest = name not in _ONLY_SHOWN, found[3]
+            if name == "fix":  # Its rules run beside the lesson, so only its place matters.
+                is_kept = False
+                yield "{fix}"
             if name in ("predict", "point", "decide", "case", "until", "play", "sliders"):
                 rest = ""
             yield f"{{{name}}} {rest}" if is_kept else ""

@@ -82,6 +82,7 @@ from raftviz.teaching.lessons.parsing.drawn_bug import (
     with_drawn_name,
     without_name,
 )
+from raftviz.teaching.lessons.parsing.fix_parser import check_fixes, parse_fix
 from raftviz.teaching.lessons.parsing.foreign_blocks import foreign_blocks, private_lines
 from raftviz.teaching.lessons.parsing.futures_tasks import read_futures_question
 from raftviz.teaching.lessons.parsing.idea_parser import read_idea
@@ -170,6 +171,7 @@ def _read_lesson(
     named = (attrs.evolve(step, id=id_) for step in steps for id_ in (step.id, *step.former_ids))
     _check_ids("step", named, STEP_ID)
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
+    check_fixes(steps)
     passengers = booked_names(text)
     is_hunt = bool(candidates) or head.part == BUG_HUNTS or head.has("needs")
     return Lesson(
@@ -342,8 +344,9 @@ class _LessonReader:
         return self._text(Prose, text, begin + 1)
 
     def _forget_ideas(self, used: Collection[WrongIdea | None]) -> None:
+        lines = {idea.line for idea in used if idea}
         for name, idea in self.ideas.items():
-            if idea not in used:
+            if idea.line not in lines:
                 sentence = f"no answer uses this idea; add `believes: {name}` to an answer in the next question"
                 self.add_mistake(sentence, idea.line)
         self.ideas = {}
@@ -623,6 +626,12 @@ class _LessonReader:
         self._forget_ideas([option.idea for option in question.options])
         return question
 
+    def fix(self, directive: Directive) -> Block:
+        assert self.draft.settings is not None  # ``start`` has set them
+        fix = parse_fix(directive, self.draft.settings, self.links, self.ideas)
+        self._forget_ideas([option.idea for option in fix.options])
+        return fix
+
 
 def _lines_of(token: Token) -> list[int]:
     """Return the index of the first line of a Markdown block, and the index after its last line."""
@@ -726,6 +735,7 @@ _DIRECTIVES: dict[str, tuple[Callable[[_LessonReader, Directive], Block], str, s
     "sliders": (_LessonReader.sliders, "", ""),
     "predict": (_LessonReader.predict, "the question", ""),
     "idea": (_LessonReader.idea, "a name, such as “all-servers”", ""),
+    "fix": (_LessonReader.fix, "a question, such as “Which rule stops every attack?”", ""),
     "decide": (_LessonReader.decide, "", ""),
     "point": (_LessonReader.point, "the question", ""),
     "case": (_LessonReader.case, "the question", ""),

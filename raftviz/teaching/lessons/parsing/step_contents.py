@@ -23,6 +23,8 @@ _SLIDER_LABEL = re.compile(r'^(\s*slider\s[^"“„]*).*', re.IGNORECASE)
 def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[str]:
     """Yield the ids of a step's questions, and the words that define its questions, tasks and actions."""
     yield from (question.id for question in step.predictions)
+    if step.fix:
+        yield "{fix}"
     lines = as_first_worded(lesson.data).splitlines()
     end = next((later.line - 1 for later in lesson.steps if later.line > step.line), None)
     affects_answer = False

@@ -38,7 +38,9 @@ class LeftStep:
     following: int | None = None
     """The index of the step to continue with, if the student has finished the step or must do others first."""
     passed_over: tuple[str, ...] = ()
-    """The ids of the steps that an update has inserted before this step. They count as finished."""
+    """The ids of the steps that an update has inserted before this step. They count as finished,
+    so a ``{fix}`` isn't among them.
+    """
 
 
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
@@ -78,10 +80,20 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
         # In a hunt, a later step could reveal a bug that the student has not searched for.
         if lesson.candidates:
             return LeftStep(None, draw, place.has_work)
-        return LeftStep(number, draw, place.has_work, None, lesson.ids.steps[: number or 0])
+        return LeftStep(
+            number,
+            draw,
+            place.has_work,
+            None,
+            _without_fixes(lesson, lesson.ids.steps[: number or 0]),
+        )
     following = following_step(lesson, former.ids.steps, place.step, _finished_steps(former, place))
     passed_over = lesson.ids.steps_passed_over(place.step, former.ids.steps)
-    return LeftStep(number, draw, place.has_work, following, passed_over)
+    return LeftStep(number, draw, place.has_work, following, _without_fixes(lesson, passed_over))
+
+
+def _without_fixes(lesson: Lesson, ids: Collection[str]) -> tuple[str, ...]:
+    return tuple(step.id for step in lesson.steps if step.id in ids and not step.fix)
 
 
 def following_step(

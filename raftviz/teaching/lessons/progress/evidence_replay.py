@@ -280,6 +280,8 @@ def change_progress(run: LessonRun, change: ProgressChange) -> None:
         run.questions.show_answer()
     elif change.kind == "play":
         run.play_action()
+    elif change.kind == "fix":
+        run.blocks.finish_fix()
     elif change.kind == "measure" and (task := run.current.slider_task):
         positions = numbered_positions(task.study, change.last)
         if not meets_goal(task.study, positions):

@@ -17,7 +17,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.types import Decide, VariantAction, Wake
+from raftviz.core.sim.actions.types import Decide, EnableVariant, VariantAction, Wake
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import NETWORK, Branch, Moment, Record
@@ -104,11 +104,14 @@ class RaftRepetition:
     """The move that ends with the first visible difference, or None if both runs look the same."""
 
 
-def repeat_with_raft(end: Moment, prepared: int) -> RaftRepetition:
-    """Repeat all actions up to ``end``. Omit the moves in the first ``prepared`` events, as far as both runs agree."""
-    checker, world = _start_with_raft(end)
+def repeat_with_raft(end: Moment, prepared: int, changes: tuple[str, ...] = ()) -> RaftRepetition:
+    """Repeat all actions up to ``end``. Omit the moves in the first ``prepared`` events, as far as both runs agree.
+
+    With ``changes``, Raft's run gets these rules where the original run got its first bug.
+    """
+    checker, world = _start_with_raft(end, changes if end.history.settings.variants else ())
     moves, turning_move = list[RepeatedMove](), None
-    for before, after in pairwise(_moment_pairs(world, end)):
+    for before, after in pairwise(_moment_pairs(world, end, changes)):
         move = RepeatedMove(before, after)
         is_routine = not moves and before.changed.count < prepared and after.changed is not end
         if is_routine and _is_unaffected(move):
@@ -158,24 +161,28 @@ def _with_rafts_answer(act: Decide, before: Moment) -> Decide:
     return attrs.evolve(act, answer=decision.right)
 
 
-def _start_with_raft(end: Moment) -> tuple[Checker, World]:
-    history = new_history(attrs.evolve(end.history.settings, variants=()))
+def _start_with_raft(end: Moment, changes: tuple[str, ...] = ()) -> tuple[Checker, World]:
+    history = new_history(attrs.evolve(end.history.settings, variants=changes))
     history.client_plan = end.history.client_plan
     history.planned_servers = end.history.planned_servers
     checker = Checker(history)
     return checker, World.at(history, watcher=checker)
 
 
-def _moment_pairs(world: World, end: Moment) -> Iterator[MomentPair]:
+def _moment_pairs(world: World, end: Moment, changes: tuple[str, ...]) -> Iterator[MomentPair]:
     """Repeat the actions that change no rule. Yield the start, the position before each one, and the end."""
     yield MomentPair(attrs.evolve(end, count=0, time_us=0), world.moment)
     branch, delay_us = end.branch, 0
     for number in reversed([*branch.act_numbers(0, end.count)]):
         event = branch[number].event
         assert isinstance(event, ActionPerformed)
+        before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
+        if changes and isinstance(event.act, EnableVariant) and not world.network.all_variants:
+            _run_as_far_as(world, before, delay_us)
+            for change in changes:
+                perform(world, EnableVariant(change, is_named=False))
         if event.note or isinstance(event.act, VariantAction):
             continue
-        before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
         _run_as_far_as(world, before, delay_us)
         delay_us = world.time_us - before.time_us
         yield MomentPair(before, world.moment)

@@ -12,6 +12,7 @@ import attrs
 from raftviz.core.session.moves import end_of_move
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.model.blocks import Bugfix, MeasurementTask
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -38,7 +39,7 @@ def win_to_repeat(run: LessonRun, number: int) -> ChangedRuleWin | None:
     step = run.steps[number]
     if not step.is_done or step.is_skipped or _has_open_question(run, number):
         return None
-    wins = (win for _, win in _wins(run, number) if win.end.network.all_variants)
+    wins = (win for _, win in wins_in(run, number) if win.end.network.all_variants)
     return None if _keeps_secret(run) else next(wins, None)
 
 
@@ -60,8 +61,8 @@ def compared_win(run: LessonRun, block: int) -> ChangedRuleWin | None:
     wins = (
         win
         for number in sorted(run.steps, reverse=True)
-        for at, win in _wins(run, number)
-        if (number, at) < (run.number, block) and _has_had_bug(win.end)
+        for at, win in wins_in(run, number)
+        if (number, at) < (run.number, block) and has_had_bug(win.end)
     )
     if (win := next(wins, None)) is None:
         return None
@@ -71,12 +72,13 @@ def compared_win(run: LessonRun, block: int) -> ChangedRuleWin | None:
     return attrs.evolve(win, hunted_bug=bug, hides_rule=hides_rule)
 
 
-def _has_had_bug(end: Moment) -> bool:
+def has_had_bug(end: Moment) -> bool:
+    """Return whether a rule was changed at any time before this moment."""
     counts = (end.count, *end.branch.act_numbers(0, end.count))
     return any(end.history.network_at(end.branch, count).all_variants for count in counts)
 
 
-def _wins(run: LessonRun, number: int) -> Iterator[tuple[int, ChangedRuleWin]]:
+def wins_in(run: LessonRun, number: int) -> Iterator[tuple[int, ChangedRuleWin]]:
     """Yield the finished tasks of a step with the indexes of their blocks, the latest first."""
     step, history = run.steps[number], run.session.history
     for at, won in reversed(step.done_tasks.items()):
@@ -90,10 +92,11 @@ def _wins(run: LessonRun, number: int) -> Iterator[tuple[int, ChangedRuleWin]]:
 def _has_open_question(run: LessonRun, first: int) -> bool:
     seen = {number: step for number, step in run.steps.items() if not step.is_skipped}
     return any(
-        number not in seen or not seen[number].is_revealed(at)
+        number not in seen
+        or not (seen[number].is_done if step.fix else seen[number].is_revealed(at))
         for number, step in enumerate(run.lesson.steps[first:], first)
         for at, block in enumerate(step.blocks)
-        if isinstance(block, Question)
+        if isinstance(block, Question | Fix)
     )
 
 

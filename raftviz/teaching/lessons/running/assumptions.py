@@ -194,9 +194,10 @@ class AssumptionGuard:
     def fits_start(self, number: int, step: StepProgress) -> bool:
         """Return whether a step has begun with the picture that its author saw.
 
-        If the step names no server, the servers may have swapped their parts. A summary fits any picture.
+        If the step names no server, the servers may have swapped their parts. A summary fits any picture,
+        and a ``{fix}`` shows its own.
         """
-        if _is_general(step.step):
+        if _is_general(step.step) or step.step.fix:
             return True
         if not self.has_student_acted or not (assumed := self._assumed_at((number, None))):
             return True

@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.model.blocks import (
     ViewDirective,
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.arrival import find_arrival
 from raftviz.teaching.lessons.running.case_moves import case_moves
@@ -72,6 +73,17 @@ class BlockRunner:
         step.log = step.log.plus("play", start, session.cursor)
         return played
 
+    def finish_fix(self) -> None:
+        """Go on after the open ``{fix}``, if there is one, because Raft's rule has held."""
+        step = self._progress.current
+        if step.open_fix is None:
+            return
+        self.return_to_lesson(f"step {self._progress.number + 1}")
+        start = self._session.cursor
+        step.block_index += 1
+        self.advance()
+        step.log = step.log.plus("fix", start, self._session.cursor)
+
     @property
     def _rests(self) -> bool:
         return self._session.is_on_whiteboard and rests(self._session.moment)
@@ -123,7 +135,7 @@ class BlockRunner:
         step = self._progress.current
         if isinstance(block, Question):
             return step.is_revealed(step.block_index)
-        if isinstance(block, PlayedAction):
+        if isinstance(block, PlayedAction | Fix):
             return False
         if isinstance(block, Task):
             if not step.current_tasks.keys() <= step.done_tasks.keys():

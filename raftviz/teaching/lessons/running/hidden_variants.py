@@ -79,11 +79,13 @@ def _end_of_step(lesson: Lesson, number: int) -> float:
 def _end_of_visible_text(lesson: Lesson, steps: Mapping[int, StepProgress]) -> float:
     """Return the first line of the lesson file that the student cannot see yet.
 
-    This line begins the next step, or a question whose correct answer is still hidden.
+    This line begins the next step, a question whose correct answer is still hidden, or an open ``{fix}``.
     """
     if not steps:
         return 0
     last = max(steps)
+    if fix := steps[last].open_fix:
+        return fix.line
     for at, block in enumerate(steps[last].step.blocks):
         if isinstance(block, Question) and not steps[last].is_revealed(at):
             return block.line

@@ -53,6 +53,10 @@ class StepSolver:
         while True:
             step = self._progress.current  # A slide replaces the progress between two changes.
             question = step.question
+            if step.open_fix:
+                self._blocks.finish_fix()
+                yield
+                continue
             if not (question or step.open_measurements or step.action_to_play):
                 return
             if self._blocks.play():

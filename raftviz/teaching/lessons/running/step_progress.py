@@ -17,6 +17,7 @@ from raftviz.teaching.lessons.model.blocks import (
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.evidence import ProgressChange, task_id
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.passages import acts_at_once, waits_for_tasks
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
@@ -331,6 +332,11 @@ class StepProgress:
         """The part of a history that waits for the student's click, or None."""
         block = None if self.is_done else self.step.blocks[self.block_index]
         return block if isinstance(block, PlayedAction) else None
+
+    @property
+    def open_fix(self) -> Fix | None:
+        """The ``{fix}`` in which Raft's rule hasn't held yet, or None."""
+        return None if self.is_done else self.step.fix
 
     def leads_to_decision(self, at: int) -> bool:
         """Return whether a decision is the first question, task or action after the block ``at``."""

@@ -121,6 +121,9 @@ class WindowStudent:
                 self._lessons.steps.play_action()
                 self._wait()
                 yield f"play-{step.all(PlayedAction).index(action) + 1}"
+            elif progress.open_fix:
+                self._lessons.steps.show_me()
+                yield "fix-holds"
             elif progress.open_measurements:  # Measurements do not change the stage.
                 self._run.observer.accept_measurements(progress.open_measurements)
                 self._lessons.active.update()

@@ -100,7 +100,7 @@ class StepButtons(QWidget):
         has_help = bool(step.current_tasks) or not follows_page
         self.hint.setVisible(has_help and (bool(step.step.hints) or has_moves))
         self.hint.setEnabled(has_hint)
-        works = bool(step.step.tasks or (step.step.predictions and not series))
+        works = bool(step.step.tasks or step.step.fix or (step.step.predictions and not series))
         # A case stays open after its first accusation, so the student needs a way on.
         hides_solution = follows_page and not (step.case and step.wrong_tries)
         self.show_me.setVisible(works and not (run.lesson.is_test or hides_solution))

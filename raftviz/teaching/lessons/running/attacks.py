@@ -1,0 +1,60 @@
+"""Find the attack that a ``{fix}`` replays: the student's own, or else the solution's."""
+
+import attrs
+
+from raftviz.core.scenario.condition_parser import Condition
+from raftviz.core.sim.history import Moment
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.model.fixes import Fix
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.running.against_raft_offer import has_had_bug, wins_in
+from raftviz.teaching.lessons.running.runner import LessonRun
+
+
+@attrs.frozen
+class Attack:
+    """The moves that reached a ``goal`` under a bug, in the step ``number`` of a ``run``."""
+
+    run: LessonRun
+    number: int
+    prepared: int
+    """The number of events before the step's first move."""
+    end: Moment
+    goal: Condition
+    is_own: bool
+
+
+def attack_for(run: LessonRun, fix: Fix) -> Attack:
+    """Return the student's own attack, or the solution's if there's none. Raises ScriptError."""
+    solved = solution_attack(run.lesson, fix)
+    own = _attack_in(run, solved.number)
+    return own if own and own.is_own else solved
+
+
+def solution_attack(lesson: Lesson, fix: Fix) -> Attack:
+    """Return the attack of the lesson's solution, in a run of its own. Raises ScriptError if there's none."""
+    run = LessonRun(lesson, solved=iter(()))
+    if fix.attack:
+        named = lesson.ids.steps.index(fix.attack)
+        candidates = range(named, named + 1)
+    else:
+        candidates = range(next(at for at, step in enumerate(lesson.steps) if step.fix is fix))
+    run.go(candidates.stop)
+    for number in reversed(candidates):
+        if attack := _attack_in(run, number):
+            return attack
+    steps = f"the step “{fix.attack}” isn't" if fix.attack else "no earlier step is"
+    message = f"“{{fix}}” has no attack to replay: {steps} won under a bug; add “variant-on” before its task"
+    raise ScriptError(message, fix.line, 1)
+
+
+def _attack_in(run: LessonRun, number: int) -> Attack | None:
+    """Return the last win of a step, if all its tasks are finished and a bug was enabled."""
+    step = run.steps.get(number)
+    if step is None or len(step.done_tasks) < len(step.step.tasks):
+        return None
+    for at, win in wins_in(run, number):
+        if has_had_bug(win.end):
+            goal = next(task for task in step.step.tasks if task is step.step.blocks[at]).condition
+            return Attack(run, number, win.prepared, win.end, goal, not step.is_solved_by_lesson)
+    return None

@@ -1,0 +1,133 @@
+"""Try a rule of a ``{fix}``: replay an attack under it, and let raftviz attack if that one fails.
+
+Nothing is searched. raftviz's attack is the story of a stored verdict, or the author's ``{idea}``.
+"""
+
+from enum import Enum, auto
+
+import attrs
+
+from raftviz.core.explain.harms.visible_harm import visible_harm
+from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import Violation, harmful
+from raftviz.core.session.state_cursor import StateCursor
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.world import World, new_history
+from raftviz.raft.sentences import Text, capitalized
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
+from raftviz.teaching.lessons.model.ideas import WrongIdea
+from raftviz.teaching.lessons.running.against_raft import repeat_with_raft
+from raftviz.teaching.lessons.running.attacks import Attack
+from raftviz.teaching.lessons.running.wrong_ideas import play_idea
+from raftviz.tools.search.verdict.stored import stored_verdict
+from raftviz.tools.search.verdict.story import open_story
+
+GOAL_REACHED = "The same moves still reach the goal."
+
+
+class RuleOutcome(Enum):
+    """How the trial of a rule ends."""
+
+    HARM = auto()
+    """The attack still works."""
+    COUNTERED = auto()
+    """The attack fails, but raftviz's own attack does harm."""
+    STUCK = auto()
+    """The attack fails, but the cluster can get stuck."""
+    HOLDS = auto()
+    """It's Raft's rule."""
+
+
+@attrs.frozen
+class PlayedAttack:
+    """A run with a history of its own. Each of the ``texts`` tells the move between two ``stops``."""
+
+    checker: Checker
+    stops: tuple[Cursor, ...]
+    texts: tuple[Text, ...]
+    ending: str
+    """One sentence about how the run ends."""
+
+    @property
+    def end(self) -> Moment:
+        """The moment after the last move."""
+        last = self.stops[-1]
+        return Moment(self.checker.history, last.branch, last.count, int(last.time_us))
+
+    @property
+    def violations(self) -> list[Violation]:
+        """The harmful violations at the end."""
+        return [*harmful(self.checker.violations_at(self.end.branch, self.end.count))]
+
+
+@attrs.frozen
+class RuleTrial:
+    """The ``replay`` of an attack under a rule, and raftviz's ``counter`` if a wrong rule has stopped it."""
+
+    option: RuleOption
+    outcome: RuleOutcome
+    replay: PlayedAttack
+    counter: PlayedAttack | None = None
+
+
+def try_rule(fix: Fix, option: RuleOption, attack: Attack) -> RuleTrial:
+    """Return what becomes of a rule. Raises ScriptError if a wrong one has no refutation."""
+    replay = replay_attack(attack, option)
+    if replay.ending and not option.is_rafts:
+        return RuleTrial(option, RuleOutcome.HARM, replay)
+    replay = attrs.evolve(replay, ending=fix.failed)
+    if option.is_rafts:
+        return RuleTrial(option, RuleOutcome.HOLDS, replay)
+    counter = refuting_run(option)
+    outcome = RuleOutcome.COUNTERED if counter.violations else RuleOutcome.STUCK
+    return RuleTrial(option, outcome, replay, counter)
+
+
+def replay_attack(attack: Attack, option: RuleOption) -> PlayedAttack:
+    """Repeat an attack under a rule. The ending tells the harm, and is empty if the attack fails."""
+    repetition = repeat_with_raft(attack.end, attack.prepared, option.changes)
+    moves = repetition.moves
+    moments = moves[0].before.raft, *(move.after.raft for move in moves)
+    stops = tuple(Cursor(moment.branch, moment.count, moment.time_us) for moment in moments)
+    run = PlayedAttack(repetition.checker, stops, tuple(move.text for move in moves), "")
+    return attrs.evolve(run, ending=_harm(run, attack))
+
+
+def _harm(run: PlayedAttack, attack: Attack) -> str:
+    end = run.end
+    if harm := visible_harm(end, run.violations):
+        return f"{capitalized(harm.clause)}."
+    # Some goals need no visible harm, for example a leader that's missing a committed entry.
+    scene = StateCursor(end.history, end.branch, end.count, run.stops[0].count, run.checker)
+    return GOAL_REACHED if attack.goal.holds(scene) else ""
+
+
+def refuting_run(option: RuleOption) -> PlayedAttack:
+    """Return the whole run in which a wrong rule does harm or gets stuck. Raises ScriptError if there's none."""
+    if option.idea:
+        return run_of_idea(option.idea)
+    verdict = stored_verdict(option.changes)
+    if verdict is None or (story := verdict.basic.story) is None:
+        message = (
+            f"raftviz has no stored run in which “{option.text}” fails; write one as an “{{idea}}” above "
+            "“{fix}”, and add `believes: NAME` to this rule"
+        )
+        raise ScriptError(message, option.line, 1)
+    session = open_story(story)
+    session.go_to_end()
+    branch, counts = session.branch, (0, *(move.end for move in story.moves[:-1]))
+    stops = (*(Cursor(branch, count, branch.time_at(count)) for count in counts), session.cursor)
+    texts = tuple(move.text for move in story.moves)
+    return PlayedAttack(session.checker, stops, texts, str(capitalized(verdict.basic.ending)))
+
+
+def run_of_idea(idea: WrongIdea) -> PlayedAttack:
+    """Play an idea that has a cluster of its own. Raises ScriptError if it doesn't reach its ending."""
+    assert idea.settings is not None  # the parser of ``{fix}`` has set them
+    checker = Checker(new_history(idea.settings))
+    stops = play_idea(idea, World.at(checker.history, watcher=checker), {})
+    return PlayedAttack(
+        checker, tuple(stops), tuple(scene.text for scene in idea.scenes), idea.ending
+    )

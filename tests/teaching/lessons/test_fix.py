@@ -1,0 +1,162 @@
+"""The directive ``{fix}``: its syntax, the outcomes of its rules, and its checks."""
+
+import pytest
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.system.input_errors import ScriptError
+from raftviz.teaching.lessons.authoring.checker import check_lesson
+from raftviz.teaching.lessons.model.evidence import step_ids
+from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
+from raftviz.teaching.lessons.running.attacks import attack_for
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
+from tests.teaching.lessons.sample_fixes import (
+    ATTACK,
+    BODY,
+    FIX,
+    FIX_STEP,
+    FOREVER,
+    HEAD,
+    IDEA,
+    OTHERS,
+    RAFTS,
+    VETO,
+)
+from tests.teaching.lessons.sample_lessons import lesson, start_lesson
+
+pytestmark = pytest.mark.slow
+
+
+def at_fix(*moves: str):
+    """Return a run at the ``{fix}``, after these moves of the student, or else after the solutions."""
+    run = start_lesson(BODY, HEAD)
+    for move in moves:
+        run.session.dispatch(act_from_text(move, 5))
+        run.session.finish_move()
+        run.observe()
+    if moves:
+        assert run.next()
+    run.go(FIX_STEP)
+    return run
+
+
+def trial(run, option: int):
+    fix = run.current.step.fix
+    return try_rule(fix, fix.options[option], attack_for(run, fix))
+
+
+def faults(body: str) -> str:
+    found = check_lesson(lambda _seed: lesson(body, HEAD), set())
+    return " ".join(fault.sentence for fault in found)
+
+
+@pytest.mark.parametrize(
+    ("option", "outcome"),
+    [
+        (VETO, RuleOutcome.HARM),
+        (OTHERS, RuleOutcome.COUNTERED),
+        (FOREVER, RuleOutcome.STUCK),
+        (RAFTS, RuleOutcome.HOLDS),
+    ],
+)
+def test_each_rule_has_its_outcome(option, outcome):
+    assert trial(at_fix(), option).outcome is outcome
+
+
+def test_the_outcome_depends_on_the_students_own_attack():
+    found = trial(at_fix("elect S4 with S2 S3 S5"), VETO)
+    assert (found.outcome, found.counter.ending) == (
+        RuleOutcome.COUNTERED,
+        "There are two leaders.",
+    )
+
+
+def test_only_the_students_moves_are_an_own_attack():
+    runs = at_fix("elect S4 with S3 S5"), at_fix()
+    assert [attack_for(run, run.current.step.fix).is_own for run in runs] == [True, False]
+
+
+def test_raftviz_attacks_from_the_start_of_another_cluster():
+    counter = trial(at_fix(), FOREVER).counter
+    assert (counter.stops[0].count, len(counter.end.servers)) == (0, 3)
+
+
+def test_a_trial_leaves_the_lessons_run_alone():
+    run = at_fix()
+    before = run.session.cursor, len(run.session.history.branches)
+    trial(run, OTHERS)
+    assert (run.session.cursor, len(run.session.history.branches)) == before
+
+
+def test_the_bug_stays_unnamed_until_the_rule_has_held():
+    run = at_fix()
+    assert hidden_variants(run.lesson, run.steps) == {"vote_reset_in_term"}
+    run.blocks.finish_fix()
+    assert not hidden_variants(run.lesson, run.steps)
+
+
+@pytest.mark.parametrize("has_held", [False, True])
+def test_a_resumed_fix_is_finished_only_if_the_rule_has_held(has_held):
+    run = at_fix()
+    if has_held:
+        run.blocks.finish_fix()
+    assert resumed_run(run.lesson, place_of(run)).current.is_done is has_held
+
+
+def test_a_fix_has_nothing_that_scores():
+    step = lesson(BODY, HEAD).steps[FIX_STEP]
+    assert not step.has_work
+    assert not step_ids(step)
+
+
+def test_the_rules_of_a_fix_are_no_part_of_the_edition():
+    reworded = BODY.replace("Keep the vote forever", "Never forget")
+    assert edition_of((HEAD + reworded).encode()) == edition_of((HEAD + BODY).encode())
+
+
+def test_a_correct_fix_passes_the_check():
+    assert faults(BODY) == ""
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("`believes: unheard`", "", "has no stored run"),
+        ("vote_never_reset", "wins: votes > servers / 2", "has no stored run"),
+        ("  copy S1 -> S2\n", "", "this idea doesn't fail"),
+        ("check: violated(election_safety)", "check: any_leader", "ends the same way under Raft"),
+        ("leader.\nviolated(election_safety)", "leader.\nS5.term == 1", "still works under Raft"),
+        ("failed:", "attack: vote\nfailed:", "must be the ID of an earlier step with a task"),
+    ],
+)
+def test_the_check_says_what_is_wrong(old, new, message):
+    assert message in faults(BODY.replace(old, new))
+
+
+def test_an_attack_needs_a_bug():
+    body = BODY.replace("variant-on vote_reset_in_term\n", "")
+    body = body.replace("leader.\nviolated(election_safety)", "leader.\nS5.term == 1")
+    assert "no earlier step is won under a bug" in faults(body)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        ("- [x]", "- [ ]", "mark exactly one rule"),
+        ("failed: No term has two leaders.\n", "", "needs a sentence for when the attack fails"),
+        ("`rule: vote_never_reset`", "", "can't run"),
+        ("vote_never_reset", "vote_never_rest", "vote_never_reset"),
+        ("`because: No one votes again.`", "", "say why"),
+        ("`because: No one", "`becaus: No one", "Did you mean “because”"),
+        ("for the term", "for the term `rule: vote_never_reset`", "is Raft's rule"),
+        (IDEA, "", "there's no “{idea} unheard”"),
+        ("cluster 3 no_op=off\n", "from: start\n", "starts in a new cluster"),
+        ("Choose a rule.", "Choose.\n\n```{do}\ncrash S1\n```", "needs a step of its own"),
+        (ATTACK, "", "has no attack to replay"),
+    ],
+)
+def test_the_parser_says_what_is_wrong(old, new, message):
+    with pytest.raises(ScriptError) as raised:
+        lesson((ATTACK + FIX).replace(old, new), HEAD)
+    assert message in raised.value.message
