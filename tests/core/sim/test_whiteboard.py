@@ -123,9 +123,12 @@ def test_a_move_needs_the_whiteboard():
         play(Session.of_settings(Settings()), "elect S1")
 
 
-@pytest.mark.parametrize("option", ["pre_vote=on", "check_quorum=on", "reads=lease"])
-def test_the_switch_names_an_option_that_needs_the_clock(option):
-    with pytest.raises(ActionError, match=option.partition("=")[0]):
+@pytest.mark.parametrize(
+    ("option", "name"),
+    [("pre_vote=on", "PreVote"), ("check_quorum=on", "CheckQuorum"), ("reads=lease", "lease")],
+)
+def test_the_switch_names_an_option_that_needs_the_clock(option, name):
+    with pytest.raises(ActionError, match=name):
         board(cluster=f"5 {option}")
 
 

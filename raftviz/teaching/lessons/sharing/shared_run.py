@@ -101,7 +101,9 @@ class Prediction:
 
     def has_answer_at(self, moment: Moment) -> bool:
         """Return whether readers reach a moment only after they have answered."""
-        return moment.branch is self.asked.branch and moment.count > self.asked.count
+        if moment.branch is self.asked.branch:
+            return moment.count > self.asked.count
+        return moment.time_us > self.asked.time_us
 
     def is_open_at(self, moment: Moment) -> bool:
         """Return whether readers can see a moment before they see the answer."""

@@ -55,5 +55,7 @@ def test_a_client_stands_out_from_the_floor(theme):
 @pytest.mark.parametrize(("commit", "locks"), [("known", 1), ("open", 0), ("hidden", 0)])
 def test_only_a_tile_that_is_known_as_committed_has_a_padlock(qapp, commit, locks):
     look, typeface = TileLook(1, "Ann", commit=commit), QtTypeface(qapp.font().family())
-    figures = [it for it in tile(Box(0, 0, 80, 46), look, LIGHT, typeface) if type(it) is Figure]
+    figures = [
+        it for it in tile(Box(0, 0, 80, 46), look, LIGHT, typeface) if isinstance(it, Figure)
+    ]
     assert sum(step[0] == "arc" for figure in figures for step in figure.contour) == locks

@@ -18,10 +18,10 @@ def places_in_motion(before: Moment, after: Moment, kind: str, age_ms: float) ->
     """Return where each server or each crown is painted, this long after a step between two moments."""
     player, shown = MotionPlayer[ClusterPicture](), picture(after)
     plan = partial(ring_motions, FixedTypeface())
-    player.cast(picture(before), plan)
+    player.cast(picture(before), None, plan)
     player.cue([*cues_between(stage_state(before), stage_state(after))])
     player.advance(age_ms)
-    actors, places = player.cast(shown, plan).actors, {}
+    actors, places = player.cast(shown, None, plan).actors, {}
     for sign in shown.servers:
         name = PieceId(kind, owner=sign.id)
         if resting := anchor_in(shown, name):
