@@ -6,10 +6,13 @@ from typing import Literal, NamedTuple
 
 from raftviz.system.wide_text import with_word_gaps
 
+CardControl = Literal["crash", "timeout", "copy", "write", "indexes"]
+"""What the cards show only in some steps: four kinds of buttons, and the indexes of a selected or sending leader."""
+
 NeedKind = Literal[
     "applied", "bug_badge", "bug_link", "clients", "commit_index", "explained_server", "members", "messages",
     "name", "offered_server", "panel", "quote", "repeat", "rewinding", "rules", "server", "sessions", "timeline",
-    "tool", "value", "votes",
+    "tool", "value", "votes", CardControl,
 ]  # fmt: skip
 
 

@@ -45,6 +45,7 @@ crash S5
 
 BUG = "variant-on commit_any_term"
 DIAGRAM = "```{watch}\ndiagram: start\n```\n\nLook.\n\n# The next step"
+ALL_BUTTONS = "You can elect, write, and copy."
 RIVAL = "elect S3 with S4 S5\nrequest x=1 to S3"
 
 
@@ -80,7 +81,8 @@ def test_a_diagram_keeps_a_bug_secret(window_with):
 
 
 def test_no_button_appears_only_under_the_pointer(window_with):
-    assert {offer.is_quiet for offer in window_with().logs.moves.offers.all} == {False}
+    offers = window_with(blocks=ALL_BUTTONS).logs.moves.offers.all
+    assert {offer.is_quiet for offer in offers} == {False}
 
 
 def copies_to_first_server(window):
@@ -89,11 +91,11 @@ def copies_to_first_server(window):
 
 
 def test_an_old_leader_whose_plus_covers_the_slot_has_a_button_for_the_copy(window_with):
-    assert len(copies_to_first_server(window_with(RIVAL))) == 1
+    assert len(copies_to_first_server(window_with(RIVAL, blocks=ALL_BUTTONS))) == 1
 
 
 def test_a_copy_does_not_take_the_place_of_a_used_vote_request(window_with):
-    window = window_with(f"request y=1 to S1\n{RIVAL}\nelect S2")
+    window = window_with(f"request y=1 to S1\n{RIVAL}\nelect S2", blocks=ALL_BUTTONS)
     [before] = copies_to_first_server(window)
     window.controller.dispatch(ReachVoters(2, (1,)))
     window.controller.finish_move()

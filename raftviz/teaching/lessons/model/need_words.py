@@ -16,7 +16,15 @@ from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.wide_text import with_word_gaps
 from raftviz.teaching.lessons.markup.pointer_marks import pointers_in, without_pointers
-from raftviz.teaching.lessons.model.blocks import Block, Notes, PlayedAction, Prose, Task, TextBlock
+from raftviz.teaching.lessons.model.blocks import (
+    Block,
+    Hint,
+    Notes,
+    PlayedAction,
+    Prose,
+    Task,
+    TextBlock,
+)
 from raftviz.teaching.lessons.model.panel_names import panel_id
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.model.questions import Question
@@ -36,6 +44,10 @@ class WordPlace(Flag):
     POINTER = auto()
     QUOTE = auto()
     """The words that a pointer to a client, a value or a text looks for."""
+    HINT = auto()
+    """The words of a hint or an ``{attempt}``."""
+    BUTTON = auto()
+    """The label that a pointer to a button looks for."""
 
 
 class NeedWords(NamedTuple):
@@ -77,6 +89,7 @@ def _tool_id(title: str) -> str | None:
 
 
 _ON_PICTURE = WordPlace.QUESTION | WordPlace.SLIDE | WordPlace.QUOTE
+_ON_CARDS = WordPlace.TEXT | WordPlace.HINT | WordPlace.BUTTON
 _SERVER = r"(\bS\d+\b|(?<=:)leader\b)"
 
 NEED_WORDS = (
@@ -113,6 +126,17 @@ NEED_WORDS = (
     NeedWords("tool", WordPlace.TEXT, r"[“*]([A-Z][^“”*…]*)(?=[…”*])",
               ", ".join(f"“*{_titles(name)[-1]}*”" for name in _TOOL_IDS),
               "A step with a task shows that button. Curly quotes work too.", _tool_id),
+    NeedWords("crash", _ON_CARDS, r"(?i)\b(?:crash|restart)\b",
+              "“crash”, “restart”", "Cards keep *Crash* and *Restart*."),
+    NeedWords("timeout", _ON_CARDS, r"\b(?:(?i:time out|elect|ask)|Heartbeat|Try the next term)\b",
+              "“time out”, “elect”, “ask”, “Heartbeat”", "Cards keep *Time out* and the buttons that ask for votes."),
+    NeedWords("copy", _ON_CARDS, r"(?i)\b(?:copy|replicate)\b",
+              "“copy”, “replicate”", "Cards keep the buttons that copy entries."),
+    NeedWords("write", _ON_CARDS, r"(?i)\+|\b(?:book|write)\b",
+              "“+”, “book”, “write”", "A leader's card keeps its “+”."),
+    NeedWords("indexes", WordPlace.TEXT | WordPlace.HINT | WordPlace.EXPLANATION | WordPlace.QUOTE,
+              r"(?i)\b(?:next|match)Index\b",
+              "“nextIndex”, “matchIndex”", "Cards show these indexes while a leader is selected or sends entries."),
     NeedWords("timeline", WordPlace.TEXT, r"(?i)timeline",
               "“timeline”", "The app and web pages leave room for the timeline."),
     NeedWords("rewinding", WordPlace.TEXT, r"slider|(?i:timeline)",
@@ -160,9 +184,13 @@ def needs_of_block(block: Block, names: Collection[str] = ()) -> Needs:
         needs.update(_of_question(block, names))
     elif isinstance(block, Task | PlayedAction):
         words = block.sentence
+        for attempt in block.results if isinstance(block, Task) else ():
+            needs.update(needs_in(attempt.sentence, WordPlace.HINT))
     elif isinstance(block, TextBlock) and not isinstance(block, Notes):
         words = block.text if isinstance(block, Prose) else ""
         needs.update(_of_pointers(block.text))
+        if isinstance(block, Hint):
+            needs.update(needs_in(without_pointers(block.text), WordPlace.HINT))
     if not isinstance(block, PlayedAction):
         needs.update(needs_in(without_pointers(words), WordPlace.TEXT))
     return frozenset((*needs, *needs_in(block.linked_text or words, WordPlace.PASSAGE)))
@@ -181,7 +209,11 @@ def _of_question(question: Question, names: Collection[str]) -> Iterator[Need]:
 def _of_pointers(text: str) -> Iterator[Need]:
     for link, _ in pointers_in(text):
         yield from needs_in(link, WordPlace.POINTER)
-        if link.startswith(("client:", "value:", "text:")):
+        if link.startswith("button:"):
+            with suppress(ScriptError):
+                for wording in read_pointer(link, MAX_SERVERS).quote.wordings:
+                    yield from needs_in(wording, WordPlace.BUTTON)
+        elif link.startswith(("client:", "value:", "text:")):
             with suppress(ScriptError):  # The check of the lesson reports this link.
                 quote = read_pointer(link, MAX_SERVERS).quote
                 for wording in quote.wordings:

@@ -6,7 +6,7 @@ Challenges and bug hunts get all usual buttons that their rules allow.
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import MISHAP
-from raftviz.core.sim.needs import Need, subjects
+from raftviz.core.sim.needs import CardControl, Need, subjects
 from raftviz.teaching.lessons.model.blocks import Solution, Task, ViewDirective
 from raftviz.teaching.lessons.model.lesson import ChallengeRules, Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import Question
@@ -51,6 +51,15 @@ _RARE_OFFERS: dict[str, tuple[type[acts.Action], ...]] = {
 }
 """The buttons of a selected server that only some steps need, and their actions."""
 
+_CARD_CONTROLS: dict[CardControl, tuple[type[acts.Action], ...]] = {
+    "crash": (acts.Crash, acts.Restart, acts.Tear),
+    "timeout": (acts.Timeout, acts.Elect, acts.ReachVoters),
+    "copy": (acts.Copy,),
+    "write": (acts.Request,),
+    "indexes": (),
+}
+"""What the cards show only if a step needs it, and the actions that do."""
+
 
 def _solution_actions(step: LessonStep) -> list[acts.Action]:
     solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
@@ -66,6 +75,21 @@ def unneeded_offers(lesson: Lesson, step: LessonStep) -> frozenset[str]:
     if needs_mishaps(lesson, step):
         needed.add("mishaps")
     return frozenset(_RARE_OFFERS).difference(needed, tools_of(lesson, step))
+
+
+def unneeded_controls(lesson: Lesson, step: LessonStep) -> frozenset[CardControl]:
+    """Return what the cards leave out, because a step neither names it nor uses it in its solution.
+
+    All cards leave out the same, so they don't reveal which server to choose. Their menus keep every move.
+    """
+    if _student_chooses(lesson) or (step.tasks and not step.all(Solution)):
+        return frozenset()
+    done = _solution_actions(step)
+    return frozenset(
+        control
+        for control, kinds in _CARD_CONTROLS.items()
+        if Need(control) not in step.needs and not any(isinstance(act, kinds) for act in done)
+    )
 
 
 def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:

@@ -131,6 +131,7 @@ class LessonView(QObject):
         window.play_bar.show_tools(step_needs.tools_of(lesson, step))
         window.stage.logs.set_mishaps_needed(needed=step_needs.needs_mishaps(lesson, step))
         window.stage.logs.set_moves_needed(needed=not step_needs.only_reads(lesson, step))
+        window.stage.logs.set_unneeded(step_needs.unneeded_controls(lesson, step))
         if (panel := window.panels[PanelId.LESSON].view) is not None:
             panel.join((self.bar.course, self.bar.tools), window.play_bar.first_tool)
         is_known = step_needs.has_mentioned_bugs(lesson, run.number)

@@ -31,11 +31,14 @@ _OPEN = replace(_KNOWN, commit="open")
 _HIDDEN = replace(_KNOWN, commit="hidden")
 _UNSAVED = replace(_HIDDEN, is_in_memory=True)
 _HIDDEN_THINGS, _HIDDEN_NETWORK = TextLook("", 12), TextLook("", 12, align=-1)
+_ALL_HIDDEN = TextLook("", 12, align=1)
+"""These three have no symbol. An empty tile alone would look like a checkbox."""
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
     _KNOWN: ("this server knows it's committed", "known to be committed", "committed"),
     _OPEN: ("it doesn't know yet", "not known yet"),
     _HIDDEN: (HIDDEN.format("known commits"),),
+    _ALL_HIDDEN: (HIDDEN.format("known commits"),),
     _UNSAVED: ("not on disk yet",),
     _HIDDEN_NETWORK: ("the network is hidden",),
     TimerLook(): ("election timer", "timer"),
@@ -69,13 +72,14 @@ def key_symbols(
     elif is_mixed:
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
-        groups.append((_HIDDEN,))
+        groups.append((_ALL_HIDDEN,))
     has_pole = any(row.read and row.read.index is not None for row in table.rows)
     groups += [(PointerLook("read_index"),)] * has_pole
     if any(row.body.durable < NEVER for row in table.rows) and not of_cards:
         groups.insert(1, (_UNSAVED,))  # Before the others, it moves none of them when it appears.
     # While the committed log is shown, only what each server knows of it is hidden.
-    words = _KEY_WORDS if table.has_commits else {**_KEY_WORDS, _HIDDEN: (HIDDEN_COMMITS,)}
+    reworded = () if table.has_commits else (_HIDDEN, _ALL_HIDDEN)
+    words = _KEY_WORDS | dict.fromkeys(reworded, (HIDDEN_COMMITS,))
     things = ["disks"] if table.hides_disks else []
     if known and (values := table.hidden_values):
         things.append(values if values == MACHINE_TITLES["seats"] else "values")

@@ -27,6 +27,7 @@ from raftviz.core.session.selection import (
 from raftviz.core.sim.actions.action import MISHAP
 from raftviz.core.sim.actions.types import Action, Elect
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.needs import CardControl
 from raftviz.raft.log import Log
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.accessibility import Thing
@@ -88,6 +89,7 @@ class LogsView(PaintedArea):
         self.reserve = LineReserve(self, self._fit)
         self._step_needs_mishaps = False
         self._step_needs_moves = True
+        self._unneeded_in_step: frozenset[CardControl] = frozenset()
         self.answers = PictureInput(self, (PickedEntry, PickedServer), self._show_answers, key_of)
         self.moves = RowsInput(self, self._repaint)
         self.moves.top_passed.connect(self._select_newest_commit)
@@ -152,7 +154,10 @@ class LogsView(PaintedArea):
             self._repaint()  # A write fills up between two events.
 
     def _read(self, frame: StageFrame) -> None:
-        self.table = logs_table(frame.state, frame.subject, self._picked, self._rows)
+        adds_indexes = "indexes" not in self._unneeded
+        self.table = logs_table(
+            frame.state, frame.subject, self._picked, self._rows, adds_indexes=adds_indexes
+        )
         if self.reserved and self.table.you:
             self.table = with_all_servers(self.table, frame.state)
         if solved := self._shown_solution:
@@ -335,6 +340,17 @@ class LogsView(PaintedArea):
             self._step_needs_moves = needed
             self._fit()
 
+    def set_unneeded(self, controls: frozenset[CardControl]) -> None:
+        """Set what the cards leave out in the current step of a lesson."""
+        if controls != self._unneeded_in_step:
+            self._unneeded_in_step = controls
+            if self._frame is not None:
+                self._read(self._frame)
+
+    @property
+    def _unneeded(self) -> frozenset[CardControl]:
+        return self._unneeded_in_step if self.is_in_lesson else frozenset()
+
     def _basis(self, table: LogsTable) -> tuple[object, ...]:
         """Return all that a new frame can change in the picture, except the buttons."""
         return (
@@ -424,7 +440,12 @@ class LogsView(PaintedArea):
             adds = (self.adds_servers and not self.is_in_lesson) or self._is_editing
             is_guided = self.is_in_lesson and not self._step_needs_mishaps
             model = CardMoves(
-                state, table, self._selected, is_editing=self._is_editing, is_guided=is_guided
+                state,
+                table,
+                self._selected,
+                is_editing=self._is_editing,
+                is_guided=is_guided,
+                unneeded=self._unneeded,
             )
             offers = model.offers(visible_cards(table, grid), adds_servers=adds)
             if placed is None or placed.basis != (offers, table, grid):

@@ -45,6 +45,12 @@ def test_a_question_hides_commits() -> None:
     assert "commits are hidden" in words(logs_table(stage_state(moment)))
 
 
+def test_hidden_commits_have_no_symbol_that_could_be_a_checkbox() -> None:
+    moment = attrs.evolve(board(COMMITTED).moment, secrecy=OPEN_QUESTION)
+    groups = key_symbols(logs_table(stage_state(moment)), of_cards=False, has_ring=False)
+    assert {type(look) for group in groups for look, _ in group} == {TextLook}
+
+
 def test_the_view_of_a_server_hides_the_network() -> None:
     table = logs_table(stage_state(board(COMMITTED).moment))
     assert "the network is hidden" in words(attrs.evolve(table, hides_network=True))

@@ -168,7 +168,8 @@ class MoveOffers:
     def _in_button_row(self, offer: CardOffer, x: float, y: float, high: float) -> Box:
         buttons = _BUTTONS_WITH_ARROW if offer.server in self._senders else _BUTTONS
         widths = [round(wide * self._size) for wide in buttons]
-        return Box(sum(widths[: offer.number], x), y, widths[offer.number] - 3, high)
+        x += sum(widths[at] for at in range(offer.number) if at not in offer.unused_places)
+        return Box(x, y, widths[offer.number] - 3, high)
 
     def _beside_tiles(self, offer: CardOffer, at: int) -> MoveOffer | None:
         """Place a message that can arrive at the end of the second line."""

@@ -20,6 +20,7 @@ from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes
+from raftviz.core.sim.needs import CardControl
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.log import Entry
 from raftviz.raft.server import Candidate, Follower
@@ -47,6 +48,14 @@ _WORDS = {
     BoardCommand.CHANGE_MEMBERS: acts.ChangeMembers.word,
 }
 
+_CONTROLS: dict[str, CardControl] = {
+    **dict.fromkeys((acts.Crash.word, acts.Restart.word), "crash"),
+    **dict.fromkeys((acts.Timeout.word, acts.Elect.word, acts.ReachVoters.word), "timeout"),
+    acts.Copy.word: "copy",
+    acts.Request.word: "write",
+}
+"""The kind of control to which a button belongs, by the first word of its action."""
+
 
 @attrs.frozen
 class _ArrivalButton:
@@ -63,7 +72,8 @@ class CardMoves:
     """Finds the offers of one position. The ``selected`` leader or candidate acts, or else the newest.
 
     Each candidate can ask for votes. A challenge needs unusual moves, so there each leader can copy too.
-    In a step that ``is_guided``, no button appears only under the pointer. Such moves are in the menu.
+    In a step that ``is_guided``, no button appears only under the pointer. Such moves are in the menu,
+    like those that are ``unneeded`` in this step.
     """
 
     def __init__(
@@ -74,7 +84,9 @@ class CardMoves:
         *,
         is_editing: bool = False,
         is_guided: bool = False,
+        unneeded: frozenset[CardControl] = frozenset(),
     ) -> None:
+        self._unneeded = unneeded
         self.state, self._table, self._selected = state, table, selected
         self._cluster, self._is_whiteboard = state.cluster, state.is_whiteboard
         self._is_editing = is_editing and self._is_whiteboard
@@ -88,7 +100,11 @@ class CardMoves:
 
     def _open_elections(self) -> Iterator[ShownElection]:
         """Yield the elections in the order of their buttons, from right to left."""
-        if not self._is_whiteboard or self._selected in self._leaders:
+        if (
+            not self._is_whiteboard
+            or self._selected in self._leaders
+            or "timeout" in self._unneeded
+        ):
             return
         moment, acting = self.state.moment, self._election
         for server, host in sorted(self._cluster.hosts.items(), reverse=True):
@@ -115,7 +131,7 @@ class CardMoves:
                 if self._is_editing:
                     offers += edit_offers(self.state, server, visible.indexes)
                 else:
-                    offers += self._of_card(server, visible)
+                    offers += filter(self._is_needed, self._of_card(server, visible))
             if adds_servers:
                 offers += self._links()
             if visible.has_mishaps:
@@ -125,6 +141,15 @@ class CardMoves:
         if forbidden := moment.permissions.forbidden:
             return [offer for offer in offers if _word_of(offer.move) not in forbidden]
         return offers
+
+    def _is_needed(self, offer: CardOffer) -> bool:
+        return _CONTROLS.get(_word_of(offer.move)) not in self._unneeded
+
+    @property
+    def _unused_places(self) -> tuple[int, ...]:
+        """The places in the row of buttons that no card uses in this step."""
+        places = {0: {"crash"}, 1: {"timeout", "copy"}}
+        return tuple(number for number, controls in places.items() if controls <= self._unneeded)
 
     def _with_mishaps(self, offer: CardOffer) -> CardOffer:
         if offer.spot != "server" and may_go_wrong(offer.move, self.state.moment):
@@ -141,18 +166,22 @@ class CardMoves:
             yield CardOffer(0, "add", PositionEdit(PositionPart.ADDED), words)
 
     def _of_card(self, server: int, visible: VisibleCards) -> Iterator[CardOffer]:
-        moment, new = self.state.moment, self._next_index(server)
+        moment, new, unused = self.state.moment, self._next_index(server), self._unused_places
         if visible.has_buttons:
             first = islice(offers_for(moment, PickedServer(server)), _FIRST_OFFERS)
             for number, offer in enumerate(first):
                 if offer.has_button and not offer.obstacle:
-                    yield CardOffer(server, "button", offer.action, (offer.label,), number)
+                    yield CardOffer(
+                        server, "button", offer.action, (offer.label,), number, unused_places=unused
+                    )
         if not self._is_whiteboard:
             # With the clock, logs are long, and it takes too long to find a new command at each event.
             if new in visible.indexes and server not in moment.secrecy.unmarked_servers:
                 yield CardOffer(server, "write", BoardCommand.WRITE, PLUS, new)
             return
-        yield CardOffer(server, "button", BoardCommand.MENU, ("…",), _FIRST_OFFERS)
+        yield CardOffer(
+            server, "button", BoardCommand.MENU, ("…",), _FIRST_OFFERS, unused_places=unused
+        )
         leader = self._leader_of(server)
         yield from self._first_arrivals(server, leader, visible)
         election, role = self._election, self._cluster.hosts[server].server.role

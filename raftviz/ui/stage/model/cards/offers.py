@@ -52,6 +52,8 @@ class CardOffer(msgspec.Struct, frozen=True, gc=False):
     beside: tuple[str, ...] = ()
     """The labels of the earlier offers in the same line, for which this offer leaves room."""
     mishaps: MishapChoice | None = None
+    unused_places: tuple[int, ...] = ()
+    """The positions among the buttons for which this offer leaves no room."""
 
 
 class VisibleCards(msgspec.Struct, frozen=True, gc=False):

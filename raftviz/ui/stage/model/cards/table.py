@@ -329,8 +329,13 @@ def logs_table(
     subject: SentenceSubject = NO_SUBJECT,
     selected: Picked | None = None,
     builder: RowBuilder | None = None,
+    *,
+    adds_indexes: bool = True,
 ) -> LogsTable:
-    """Return what the rows show. For many successive states, pass the same ``builder`` to save time."""
+    """Return what the rows show. For many successive states, pass the same ``builder`` to save time.
+
+    With ``adds_indexes``, a selected or sending leader shows its indexes even if they aren't among the details.
+    """
     if viewpoint := state.moment.secrecy.viewpoint:
         return _seen_table(state, viewpoint)
     moment, hosts, details = state.moment, state.cluster.hosts, state.details
@@ -340,7 +345,8 @@ def logs_table(
     if focus.check and not shows_check(state, focus.check, focus):
         focus = replace(focus, check=None)
     election = election_of(state, subject)
-    leader, followers = _chosen_leader(state, leaders, selected, request)
+    has_indexes = adds_indexes or "indexes" in details
+    leader, followers = _chosen_leader(state, leaders if has_indexes else [], selected, request)
     # On the card of another leader, the indexes would look like its own.
     pointers = _pointers(leader, {*followers}.difference(host.id for host in leaders))
     owner = moment.naming.name(leader.id) if leader else ""

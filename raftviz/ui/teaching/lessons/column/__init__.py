@@ -7,9 +7,7 @@ the open task stays in view. Clicks go to ``ui.teaching.lessons.control``, which
 In the example, a student has crashed S1 in the second step of ``lessons/01-why-agree.md``::
 
     The disk fails                                      the title of the step
-    Earlier
-      ↶  What can go wrong with a single server?        two folded lines
-      ✓  Stop the server: click “Crash”.
+    ▸  Earlier (2)                                      opens two folded lines
     A crash leaves the bookings on the disk. …          the text of the current passage
     Click S1. Then click “Wipe the disk” …              the open task
     Undo   Restart step   Hint   Show me   Back   Next  the buttons
@@ -20,6 +18,8 @@ Card
     A box on the page for a task, a question, a hint or a result. On the stage, a card shows a server's log.
 Folded line
     An earlier text, shortened to one line. A click opens the text with the picture that it describes.
+Premise
+    The texts since the student last solved or answered something. They stay whole until the open work is done.
 Sliders
     Controls with which the student changes the values of a prepared run. Its timeline covers the stage.
 Case

@@ -1,7 +1,9 @@
-"""The folded texts of a step, with one line each. An earlier text stays whole if it can."""
+"""The folded texts of a step, behind one line. Only the premise of the open work stays whole."""
 
-from PySide6.QtCore import QSize, Qt
-from PySide6.QtWidgets import QFrame
+from collections.abc import Sequence
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QPushButton
 
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.lessons.markup.pointer_marks import pointers_in
@@ -12,26 +14,39 @@ from raftviz.teaching.lessons.model.passages import (
     lasting_paragraphs,
     plain_paragraphs,
 )
+from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.passage_texts import PassageText
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.task_result import is_won, only_plays
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.base.theme.text_wrap import shortened_to_fit, wrapped_lines
-from raftviz.ui.base.widgets.buttons import BUTTON_PADDING_PX, WrappingButton
-from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.labels import READING_SCALE
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
-EARLIER = "Earlier"
-
 _MEANINGS = {"↶": "Text", "✓": "Done", "✗": "Wrong answer"}
+
+
+def premise_of(step: StepProgress, folding: Folding) -> list[PassageText]:
+    """Return the texts on which the open work builds: all since the student last solved or answered something."""
+    premise: list[PassageText] = []
+    for text in folding.texts:
+        if text.is_result and not only_plays(step, step.block_at(text.blocks[0])):
+            premise = []
+        else:
+            premise.append(text)
+    return [] if step.is_done else premise
 
 
 class FoldedLine(WrappingButton):
     """Opens a text with its picture. While the text is open, the button is checked."""
 
-    def __init__(self, text: PassageText, run: LessonRun, lessons: LessonController) -> None:
+    def __init__(
+        self, text: PassageText, run: LessonRun, lessons: LessonController, *, is_premise: bool
+    ) -> None:
         """Create the line for a text. It begins with ✓ or ✗ for a result, and otherwise with ↶."""
         blocks = [*map(run.current.block_at, text.blocks)]
         words = native_keys(folded_line(blocks))
@@ -42,8 +57,8 @@ class FoldedLine(WrappingButton):
             mark = "✗" if answer.is_scored and not is_guess else "↶"
         super().__init__(f"{mark}  {words}")
         self.passage_text = text
-        self.is_whole = False
-        self.has_only_words = all(map(has_only_words, blocks))
+        is_opened = run.passages.opened is not None and run.passages.opened.text == text
+        self.is_whole = is_premise and not is_opened and all(map(has_only_words, blocks))
         sources = (
             block.text if isinstance(block, Prose) else block.linked_text for block in blocks
         )
@@ -57,7 +72,7 @@ class FoldedLine(WrappingButton):
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setCheckable(True)
-        if run.passages.opened and run.passages.opened.text == text:
+        if is_opened:
             self.setChecked(True)
             self.setToolTip("Go back to where you were.")
             self.clicked.connect(lessons.steps.read_on)
@@ -71,16 +86,6 @@ class FoldedLine(WrappingButton):
             self.stale_links = links
             self._paragraphs = [*map(native_keys, lasting_paragraphs(self._blocks, links))]
             self._wrap()
-
-    def set_whole(self, *, whole: bool) -> None:
-        """Show all lasting sentences, or only one line."""
-        self.is_whole = whole
-        self._wrap()
-
-    def added_height(self, width: int) -> int:
-        """Return how many pixels the whole text needs below its first line, in a button of this width."""
-        metrics, lines = self.fontMetrics(), self._whole_lines(width - BUTTON_PADDING_PX)
-        return metrics.size(0, "\n".join(lines)).height() - metrics.size(0, self._mark).height()
 
     def _whole_lines(self, room: int) -> list[str]:
         width_of = self.fontMetrics().horizontalAdvance
@@ -101,34 +106,37 @@ class FoldedLine(WrappingButton):
 
 
 class FoldedLines(QFrame):
-    """The lines below their heading."""
+    """A heading that opens the list of its texts. Those of the ``premise`` are always visible."""
 
     def __init__(
-        self, title: str, texts: list[PassageText], run: LessonRun, lessons: LessonController
+        self,
+        title: str,
+        texts: Sequence[PassageText],
+        run: LessonRun,
+        lessons: LessonController,
+        premise: Sequence[PassageText] = (),
     ) -> None:
         super().__init__()
         self.setProperty(UNSPOKEN, "true")
         self.setObjectName("folded-lines")
         self.setAccessibleName(f"{title} passages")
-        heading = text_label(title, tone="muted", bold=True, wraps=False)
-        self.title = title
-        self._lines = [FoldedLine(text, run, lessons) for text in texts]
-        column_layout(self, heading, *self._lines, margins=(0, 4, 0, 8), spacing=2)
+        self.title, self.is_open = title, False
+        lines = [FoldedLine(text, run, lessons, is_premise=text in premise) for text in texts]
+        self._folded = [line for line in lines if line.passage_text not in premise]
+        self.heading = QPushButton()
+        self.heading.setFont(changed_font(self.font(), READING_SCALE))
+        self.heading.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.heading.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.heading.clicked.connect(lambda: self.set_open(is_open=not self.is_open))
+        column_layout(self, self.heading, *lines, margins=(0, 0, 0, 6), spacing=2)
+        self.heading.setVisible(bool(self._folded))
+        self.set_open(is_open=any(line.isChecked() for line in self._folded))
 
-    def fit(self, room: QSize, *, may_open: bool) -> None:
-        """Keep texts whole as far as the room allows.
-
-        Prose gets the room before finished work, and a newer text before an older one.
-        """
-        added = sum(line.added_height(line.width()) for line in self._lines if line.is_whole)
-        spare = room.height() - self.sizeHint().height() + added
-        newest_first = reversed(self._lines)
-        for line in sorted(newest_first, key=lambda line: line.passage_text.is_result):
-            height = line.added_height(room.width())
-            fits = line.has_only_words and not line.isChecked() and height <= spare
-            is_whole = fits and (line.is_whole or may_open)
-            if is_whole:
-                spare -= height
-            if is_whole != line.is_whole:
-                line.set_whole(whole=is_whole)
-                self.updateGeometry()
+    def set_open(self, *, is_open: bool) -> None:
+        """Show a line for each folded text, or only the heading."""
+        self.is_open = is_open
+        self.heading.setText(f"{'▾' if is_open else '▸'}  {self.title} ({len(self._folded)})")
+        verb = "Hide" if is_open else "Show"
+        self.heading.setAccessibleName(f"{verb} the {self.title.lower()} passages")
+        for line in self._folded:
+            line.setVisible(is_open)

@@ -1,6 +1,6 @@
 """The part of the Lessons panel that shows the current step, and follows its changes."""
 
-from PySide6.QtCore import QCoreApplication, QEvent, QSize, Qt, QTimer
+from PySide6.QtCore import QCoreApplication, QEvent, Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
@@ -27,7 +27,7 @@ from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard
 from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
-from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLine, FoldedLines
+from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine, FoldedLines
 from raftviz.ui.teaching.lessons.column.large_answers import fit_answers
 from raftviz.ui.teaching.lessons.column.scrolling import StepArea, next_to_do
 from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
@@ -75,7 +75,6 @@ class StepPage(StepArea):
         self.resized.connect(self.enlarge)
         self.resized.connect(self._fit_moves)
         self.resized.connect(self._fit_answers)
-        self.resized.connect(self._fit_earlier)
         self.resized.connect(self._request_fit)
         self.resized.connect(self._keep_newest_move)
         self.resized.connect(self._keep_question)
@@ -111,14 +110,16 @@ class StepPage(StepArea):
             self._show_slide(run, text)
             return
         at = self.verticalScrollBar().value()
+        opened = {lines.title for lines in self._folded_lines if lines.is_open and same_step}
         widgets = self.widgets.for_page(run)
         focus, page = self.window().focusWidget(), self._fill_page(widgets)
         before, folding = self._folding, run.folding
         self._folding = folding
+        self._open_again(opened)
+        self._omit_stale_sentences(is_new=True)
         self._fit_moves()
         self._fit_explanations()
         self._fit_answers()
-        self._fit_earlier(is_new=True)
         self._request_fit()
         if same_step and folding == before:
             page.adjustSize()
@@ -140,6 +141,15 @@ class StepPage(StepArea):
         for line in page.findChildren(FoldedLine):
             if isinstance(focus, FoldedLine) and line.passage_text == focus.passage_text:
                 line.setFocus(Qt.FocusReason.TabFocusReason)
+
+    @property
+    def _folded_lines(self) -> list[FoldedLines]:
+        return page.findChildren(FoldedLines) if (page := self.widget()) else []
+
+    def _open_again(self, titles: set[str]) -> None:
+        for lines in self._folded_lines:
+            if lines.title in titles:
+                lines.set_open(is_open=True)
 
     @property
     def _moves(self) -> MovesCard | None:
@@ -185,20 +195,17 @@ class StepPage(StepArea):
         if event.type() == QEvent.Type.LayoutRequest:
             self._fit_slide()
             self._fit_moves()
-            self._fit_earlier()
+            self._omit_stale_sentences()
         return super().event(event)
 
-    def _fit_earlier(self, *, is_new: bool = False) -> None:
-        """Keep the sentences of earlier texts while they have room and their links hold."""
+    def _omit_stale_sentences(self, *, is_new: bool = False) -> None:
+        """Keep the sentences of the premise only while their links hold."""
         # During playback, a sentence would come and go with each message at which it points.
-        may_open = is_new or not self._controller.session.playback.playing
-        for lines in self.findChildren(FoldedLines):
-            if lines.title != EARLIER:
-                continue
-            for line in lines.findChildren(FoldedLine):
+        may_return = is_new or not self._controller.session.playback.playing
+        for line in self.findChildren(FoldedLine):
+            if line.is_whole:
                 stale = {link for link in line.links if not self._holds(link)}
-                line.set_stale_links(stale if may_open else stale | line.stale_links)
-            lines.fit(self.room_for(lines), may_open=may_open)
+                line.set_stale_links(stale if may_return else stale | line.stale_links)
 
     def _fit_explanations(self) -> None:
         """If the page would scroll, give its large explanations the size of other prose."""
@@ -209,12 +216,9 @@ class StepPage(StepArea):
             label.setFont(changed_font(label.font(), PROSE_SCALE / EXPLANATION_SCALE))
 
     def _fit_answers(self) -> None:
-        """Large answers matter more than the sentences of earlier texts, which can fold into one line."""
         page, audience = self.widget(), self._lessons.audience
         if page and not (audience.is_enlarged or audience.slide_text):
-            earlier = page.findChild(FoldedLines)
-            line = QSize(0, 3 * self.fontMetrics().height() if earlier else 0)
-            fit_answers(page, self.room_for(earlier) - line)
+            fit_answers(page, self.room_for(None))
 
     def _keep_question(self) -> None:
         """If the page scrolls, let the earlier texts leave the view before an answered question does."""

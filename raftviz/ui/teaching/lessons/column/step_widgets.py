@@ -68,7 +68,7 @@ from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
 from raftviz.ui.teaching.lessons.cards.result_card import result_card, solution_card
 from raftviz.ui.teaching.lessons.column.case_slide import CaseSlide
-from raftviz.ui.teaching.lessons.column.folded_lines import EARLIER, FoldedLines
+from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLines, premise_of
 from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import tasks_note
@@ -227,9 +227,11 @@ class StepWidgets:
             for text in folding.folded
             if text not in folding.later and any(blocks[at] is not rule for at in text.blocks)
         ]
-        for title, texts in ((EARLIER, earlier), ("Later", [*folding.later])):
-            if texts:
-                yield FoldedLines(title, texts, run, self._lessons)
+        if earlier:
+            premise = premise_of(run.current, folding)
+            yield FoldedLines("Earlier", earlier, run, self._lessons, premise)
+        if folding.later:
+            yield FoldedLines("Later", folding.later, run, self._lessons)
 
     def _add_task(self, task: Task, at: int, run: LessonRun, card: TaskCard) -> None:
         card.add_task(

@@ -1,4 +1,4 @@
-"""The sentences of an earlier text stay while they have room and their links hold."""
+"""Earlier texts fold behind one line. The premise of an open task stays while its links hold."""
 
 import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
+from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine, FoldedLines
 from tests.teaching.lessons.sample_lessons import FIVE, lesson_file
 from tests.ui.teaching.lessons.student import Student, look_ahead
 
@@ -64,26 +64,44 @@ def test_a_text_keeps_its_first_sentence(after_a_move):
     assert is_whole(student)
 
 
-def test_a_text_takes_only_the_room_that_the_task_leaves(after_a_move):
-    student = after_a_move()
-    page, seen = student.place._page, []
-    for height in (*range(page.height(), 60, -25), None):
-        page.limit_height(height)
-        seen.append((is_whole(student), page.verticalScrollBar().maximum() > 0))
-    assert seen[0] == seen[-1] == (True, False)
-    assert (True, True) not in seen
+def visible_lines(student):
+    shown_words(student)
+    lines = student.place._page.widget().findChildren(FoldedLine)
+    return [line for line in lines if line.isVisible()]
 
 
-def test_a_text_that_folds_during_playback_opens_only_at_the_next_pause(after_a_move):
+def heading(student):
+    return student.place._page.widget().findChild(FoldedLines).heading
+
+
+def test_the_premise_stays_whole_in_a_low_column(after_a_move):
     student = after_a_move()
-    controller = student.person.window.controller
     student.place._page.limit_height(60)
-    assert not is_whole(student)
-    controller.play()
-    student.place._page.limit_height(None)
-    assert not is_whole(student)
-    controller.pause()
     assert is_whole(student)
+
+
+def test_a_premise_alone_has_no_heading(after_a_move):
+    student = after_a_move()
+    assert (len(visible_lines(student)), heading(student).isVisible()) == (1, False)
+
+
+def test_the_premise_folds_with_its_solved_task(after_a_move):
+    student = after_a_move(server=1)
+    assert (visible_lines(student), heading(student).isVisible()) == ([], True)
+
+
+def test_a_click_on_the_heading_shows_the_folded_lines(after_a_move):
+    student = after_a_move(server=1)
+    heading(student).click()
+    assert len(visible_lines(student)) == 2
+
+
+def test_the_lines_stay_open_after_a_look_at_one_of_them(after_a_move):
+    student = after_a_move(server=1)
+    heading(student).click()
+    for _ in range(2):
+        visible_lines(student)[0].click()
+    assert len(visible_lines(student)) == 2
 
 
 def test_a_click_on_a_whole_text_shows_its_picture(after_a_move):
@@ -110,7 +128,7 @@ def test_earlier_texts_leave_a_low_column_before_the_verdict(after_a_move):
     student = after_a_move(server=1)
     card = answered_card(student, 70)
     assert card.visibleRegion().contains(card.rect().topLeft())
-    assert student.place.findChild(FoldedLine).visibleRegion().isEmpty()
+    assert student.place.findChild(FoldedLines).visibleRegion().isEmpty()
 
 
 @pytest.mark.long
@@ -123,7 +141,6 @@ def test_an_explanation_is_smaller_in_a_low_column(after_a_move):
 
 
 def test_a_folded_line_ends_after_a_whole_word(after_a_move):
-    line = after_a_move().place.findChild(FoldedLine)
-    line.set_whole(whole=False)
+    line = after_a_move(server=1).place._page.widget().findChild(FoldedLine)
     ends = {line._lines(room)[0].removesuffix("…").split()[-1] for room in range(150, 300, 5)}
     assert ends <= {*PREMISE.split()}

@@ -179,7 +179,9 @@ def test_enter_opens_a_line_and_returns(opened):
     student = opened(TASKS)
     crash(student, 1)
     QApplication.processEvents()
-    lines(student)[0].setFocus()
+    student.place._page.widget().findChild(FoldedLines).heading.setFocus()
+    for key in (Qt.Key.Key_Return, Qt.Key.Key_Tab):
+        QTest.keyClick(student.person.window.focusWidget(), key)
     for expected in ("FIRST WAIT", "SECOND WAIT"):
         QTest.keyClick(student.person.window.focusWidget(), Qt.Key.Key_Return)
         assert unfolded(student) == expected

@@ -102,8 +102,9 @@ def test_the_first_lesson_fails_if_nothing_folds(shared_window, monkeypatch):
 def test_a_whole_text_with_a_stale_link_is_noticed(failed_checks, monkeypatch):
     monkeypatch.setattr(StepPage, "_holds", lambda *_: True)
     body = "\n# Crash\n\n[S1 runs](fact:not crashed(S1)).\n\n"
-    task = "```{until} Crash S1.\ncrashed(S1)\n```\n```{solution}\ncrash S1\n```\n"
-    assert failed_checks(body + task) == {checks.WholeTextsHoldAndFit}
+    play = "```{play} S1 crashes.\ncrash S1\n```\n"
+    task = "```{until} Crash S2.\ncrashed(S2)\n```\n```{solution}\ncrash S2\n```\n"
+    assert failed_checks(body + play + task) == {checks.WholeTextsHold}
 
 
 def test_a_step_that_is_not_stored_is_noticed(failed_checks, monkeypatch):

@@ -48,14 +48,12 @@ class WordsPointAtWhatIsDrawn(WalkCheck):
         return map(str, self._check.faults_of_hints())
 
 
-class WholeTextsHoldAndFit(WalkCheck):
-    """An earlier text that is whole knows its stale links, and does not make the column scroll."""
+class WholeTextsHold(WalkCheck):
+    """An earlier text that is whole knows its stale links."""
 
     def at_rest(self, _picture):
         run, page = self.window.lessons.run, self.window.panels["lessons"].view._page
         whole = [line for line in page.findChildren(FoldedLine) if line.is_whole]
-        if whole and (pixels := page.verticalScrollBar().maximum()):
-            yield f"the column scrolls by {pixels} pixels"
         places = [(line, at) for line in whole for at in line.passage_text.blocks]
         for line, at in places:
             block = run.current.block_at(at)
@@ -172,7 +170,7 @@ CHECKS = (
     StageShowsItsCaption,
     NothingHiddenIsSpoken,
     WordsPointAtWhatIsDrawn,
-    WholeTextsHoldAndFit,
+    WholeTextsHold,
     StepOpensAtItsTop,
     TaskIsInView,
     StageKeepsItsSize,
