@@ -5,7 +5,7 @@ The first frame shows these data, so this module reads only the outlines of the 
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import chain
+from itertools import chain, dropwhile
 from math import ceil
 from pathlib import Path
 from typing import NamedTuple
@@ -40,7 +40,7 @@ class CourseItem(NamedTuple):
     """A lesson or a test with the student's progress. ``name`` opens it.
 
     ``step`` is the index of the step at which the lesson resumes. Only the lessons of the course have a ``number``.
-    If such a lesson is optional, ``best_after`` is the number of the lesson whose end offers it.
+    If such a lesson is optional, ``best_after`` is the number of an unfinished lesson that should come first.
     """
 
     name: str
@@ -52,6 +52,7 @@ class CourseItem(NamedTuple):
     number: int = 0
     is_challenge: bool = False
     counts_moves: bool = False
+    is_optional: bool = False
     best_after: int = 0
 
     @property
@@ -76,21 +77,19 @@ class CourseItem(NamedTuple):
 
     @property
     def result(self) -> str:
-        """The progress in a few characters, such as “3/4 correct” or “6 moves”."""
+        """The progress in a few characters, such as “finished” or “6 moves”."""
         progress = self.progress
         if progress.best:
             return counted(progress.best, "move" if self.counts_moves else "action")
-        if self.is_finished and progress.answered_questions:
-            return f"{progress.correct_answers}/{progress.answered_questions} correct"
-        if self.is_finished or self.is_challenge:
+        if self.is_challenge:
             return ""
+        if self.is_finished:
+            return "finished"
         if self.done:
-            return f"Step {self.step + 1}/{len(self.ids.steps)}"
-        return (
-            f"optional, best\nafter lesson {self.best_after}"
-            if self.best_after
-            else f"{self.minutes} min"
-        )
+            return f"step {self.step + 1} of {len(self.ids.steps)}"
+        if self.best_after:
+            return f"optional; do\nlesson {self.best_after} first"
+        return "optional" if self.is_optional else f"{self.minutes} min"
 
     @property
     def state(self) -> str:
@@ -99,13 +98,19 @@ class CourseItem(NamedTuple):
         if self.progress.best:
             return f"Your best: {self.result}"
         if self.is_finished:
-            return f"Finished · {self.result}" if self.result else "Finished"
+            right, asked = self.progress.correct_answers, self.progress.answered_questions
+            return f"Finished · {right} of {asked} right on the first try" if asked else "Finished"
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
             return f"Step {self.step + 1} of {steps} · about {minutes} left"
         if self.best_after:
-            return f"Optional, best after lesson {self.best_after} · about {minutes}"
-        return f"About {minutes}"
+            return f"Optional; do lesson {self.best_after} first · about {minutes}"
+        return f"Optional · about {minutes}" if self.is_optional else f"About {minutes}"
+
+    @property
+    def is_begun(self) -> bool:
+        """Whether the student is in the middle of the lesson."""
+        return bool(self.done or self.step) and not self.is_finished
 
 
 def course_item(
@@ -166,6 +171,11 @@ class Course:
         """The numbered lessons that are not optional."""
 
     @property
+    def numbered_lessons(self) -> list[CourseItem]:
+        """All lessons with a number, including the optional ones."""
+        return [self._item(found) for found in self._shipped if found.name in self._numbers]
+
+    @property
     def challenges(self) -> list[CourseItem]:
         """The challenges of all chapters."""
         return [self._item(found) for found in self._shipped if found.is_challenge]
@@ -202,19 +212,29 @@ class Course:
 
         This is the lesson ``last_opened``, until the student reaches its end or ``is_leaving`` it.
         If the student has opened something else since, prefer a lesson that the student has begun.
+        A lesson that the student has left out comes before a new one with a higher number.
         """
         last = self._item_of(last_opened)
         if last is not None and last.ids.name in self._unlisted:
             last = None
         if last is not None and not (is_leaving or last.has_reached_end):
-            return last
+            return self._without_gap(last)
         name = last.ids.name if last else ""
         first = map(self._item, self._successors(name)) if last else self._begun()
         rest = sorted(self._shipped, key=lambda found: found.part == FURTHER_TOPICS)
         wanted = chain(first, self.lessons, map(self._item, rest))
-        return next(
-            (item for item in wanted if not item.is_finished and item.ids.name != name), None
+        left = (item for item in wanted if not item.is_finished and item.ids.name != name)
+        return next(map(self._without_gap, left), None)
+
+    def _without_gap(self, item: CourseItem) -> CourseItem:
+        """Return the first lesson left out before a new ``item``. A student may enter the course anywhere."""
+        since_entry = dropwhile(lambda lesson: not lesson.has_reached_end, self.lessons)
+        gaps = (
+            lesson
+            for lesson in since_entry
+            if lesson.number < item.number and not lesson.has_reached_end
         )
+        return item if item.is_begun else next(gaps, item)
 
     def _begun(self) -> Iterator[CourseItem]:
         optional = (
@@ -263,11 +283,15 @@ class Course:
         item = course_item(
             self._store, summary.ids, summary.title, summary.minutes, name, path.read_bytes
         )
+        is_optional = name in self._numbers and name not in self._main
+        earlier = (found for found in self._shipped if found.name == summary.optional_after)
+        first = self._item(next(earlier)) if is_optional else None
         return item._replace(
             number=self._numbers.get(name, 0),
             is_challenge=summary.is_challenge,
             counts_moves=summary.counts_moves,
-            best_after=self._numbers.get(summary.optional_after, 0) if name in self._numbers else 0,
+            is_optional=is_optional,
+            best_after=first.number if first and not first.is_finished else 0,
         )
 
     def _item_of(self, file: str) -> CourseItem | None:

@@ -39,8 +39,9 @@ class CourseSheet(HomeSheet):
         if following is None:
             return
         name, start = following.numbered_title, partial(wanted.lesson.emit, following.name)
+        word = "Continue" if following.is_begun else "Next"
         self.main_button = button = option_button(
-            f"Next: {shortened(name)}", start, f"Next: {name}"
+            f"{word}: {shortened(name)}", start, f"{word}: {name}"
         )
         button.setObjectName("main")
         button.setAccessibleDescription(following.state)

@@ -96,9 +96,9 @@ class Overview(HomeSheet):
             self._sizes |= {tile.title: CAPTION_PX - 2, tile.about: NOTE_PX}
 
     def _learn(self, course: Course, last_opened: str) -> QWidget:
-        lessons, challenges = course.lessons, course.challenges
+        lessons, challenges = course.numbered_lessons, course.challenges
         item = course.next_step(last_opened) or lessons[0]
-        word = "Continue" if item.done and not item.is_finished else "Start"
+        word = "Continue" if item.is_begun else "Start"
         start = partial(self._wanted.lesson.emit, item.name)
         self.main_button = button = option_button(word, start, f"{word}: {item.numbered_title}")
         button.setObjectName("main")
@@ -107,8 +107,8 @@ class Overview(HomeSheet):
         links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
         for link in links:
             link.setProperty("accent", "true")
-        counts = f"{_count(lessons, 'core lesson')} done\n{_count(challenges, 'challenge')} solved"
-        bar, count = CourseProgress([*lessons, *challenges], counts), note_label(counts)
+        counts = f"{_count(lessons, 'lesson')} finished\n{_count(challenges, 'challenge')} solved"
+        bar, count = CourseProgress(lessons, counts), note_label(counts)
         title, state = ElidedLabel(), note_label(f"Learn Raft · {item.state}")
         title.setFont(sized_font(CAPTION_PX, bold=True))
         title.show_text(item.numbered_title)

@@ -121,7 +121,7 @@ class TileGrid(QWidget):
 
 
 class CourseProgress(QWidget):
-    """One bar for some lessons and challenges. It is filled as far as the student has come, step by step."""
+    """One bar for some lessons, or a challenge. It is filled as far as the student has come, step by step."""
 
     def __init__(self, items: Sequence[CourseItem], name: str = "") -> None:
         super().__init__()

@@ -30,18 +30,20 @@ def test_each_lesson_and_challenge_can_be_opened_from_the_start(person: Person) 
             assert (buttons.get(found.part) or buttons[found.name]).isEnabled()
 
 
-def test_a_finished_lesson_shows_its_score(person: Person) -> None:
+def test_a_finished_lesson_keeps_its_score_away_from_its_tick(person: Person) -> None:
     store = person.window.lessons.progress.store
     first, second, *_ = read_file(find_lesson("partitions")).ids.questions
     store.answered("partitions", first, right=True)
     store.answered("partitions", second, right=False)
     store.step_done("partitions", FINISHED)
-    assert person.home("learn")["partitions"].about.text() == "1/2 correct"
+    row = person.home("learn")["partitions"]
+    assert row.about.text() == "finished"
+    assert row.toolTip() == "Finished · 1 of 2 right on the first try"
 
 
 def test_a_begun_lesson_shows_its_step(person: Person) -> None:
     complete_steps(person.window.lessons.progress.store, "partitions", 2)
-    assert person.home("learn")["partitions"].about.text().startswith("Step 3/")
+    assert person.home("learn")["partitions"].about.text().startswith("step 3 of ")
 
 
 @pytest.mark.long
@@ -120,7 +122,7 @@ def test_home_counts_the_solved_challenges(person: Person) -> None:
     person.home()
     bar = person.window.home.page.sheet.findChild(CourseProgress)
     total = sum(found.is_challenge for found in shipped_summaries())
-    assert bar.accessibleName().endswith(f" done\n1 of {total} challenges solved")
+    assert bar.accessibleName().endswith(f" finished\n1 of {total} challenges solved")
 
 
 @pytest.mark.long
@@ -140,7 +142,7 @@ def test_a_second_visit_builds_no_new_sheet(person: Person) -> None:
 def test_a_second_visit_shows_the_new_progress(person: Person) -> None:
     person.home("learn")
     complete_steps(person.window.lessons.progress.store, "partitions", 2)
-    assert person.home("learn")["partitions"].about.text().startswith("Step 3/")
+    assert person.home("learn")["partitions"].about.text().startswith("step 3 of ")
 
 
 def test_a_shortened_title_of_the_next_lesson_fits_into_its_button(person: Person) -> None:

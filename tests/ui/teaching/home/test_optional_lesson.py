@@ -117,17 +117,37 @@ def test_no_case_and_no_topic_of_practice_needs_an_optional_lesson():
 
 
 @pytest.mark.long
-def test_the_main_path_alone_completes_the_count(person):
-    finish(person.window.lessons.progress.store, 1, 2, 3, 4, *range(6, 19))
+def test_the_count_and_the_bar_agree_with_the_ticks_in_the_list(person):
+    finish(person.window.lessons.progress.store, 1, 2, 3, 4, 5)
     person.home("")
     bar = person.window.home.page.sheet.findChild(CourseProgress)
-    assert bar.accessibleName().startswith("17 of 17 core lessons done\n")
+    assert bar.accessibleName().startswith("5 of 18 lessons finished\n")
+    assert bar.part == 5 / 18
 
 
 @pytest.mark.long
 def test_the_course_says_when_to_take_it(person):
     description = person.home("learn")[OPTIONAL].accessibleDescription()
-    assert description.startswith("Optional, best after lesson 6")
+    assert description.startswith("Optional; do lesson 6 first")
+
+
+def test_the_advice_ends_once_the_student_has_followed_it():
+    assert Course(finish(ProgressStore(), 6)).numbered_lessons[4].result == "optional"
+
+
+@pytest.mark.parametrize("last", ["who-may-lead", "what-is-committed"])
+def test_no_new_lesson_is_suggested_while_an_earlier_one_is_left_out(last):
+    assert suggested_after(finish(ProgressStore(), 1, 2, 9), last) == 3
+
+
+def test_a_student_who_enters_the_course_later_goes_on_from_there():
+    assert suggested_after(finish(ProgressStore(), 9), "who-may-lead") == 10
+
+
+def test_a_begun_lesson_is_suggested_before_an_earlier_one():
+    store = finish(ProgressStore(), 1, 2)
+    complete_steps(store, "what-is-committed")
+    assert suggested_after(store, "what-is-committed") == 10
 
 
 @pytest.mark.long
