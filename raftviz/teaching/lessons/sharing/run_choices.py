@@ -3,7 +3,8 @@
 A page cannot simulate, so raftviz simulates each choice in advance. It does so in a copy of the history,
 which shares the existing events. The user's session gets no new branch and no new event.
 
-A short branch continues for five election timeouts after the choice, even past the end of a part.
+A short branch continues until the choice has had its effects, even past the end of a part. If its author has
+set a bookmark after the choice, it already shows them, and ends where the author has ended it.
 Isolating a server keeps an existing partition. If the branches exceed the limits, the page offers those
 that fit. The run that raftviz opens from the page lacks the added choices.
 """
@@ -16,6 +17,7 @@ import attrs
 
 from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.session.history_cursor import HistoryCursor
+from raftviz.core.session.notability import is_notable
 from raftviz.core.session.session import Session
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
@@ -40,7 +42,7 @@ MAX_CHOICES = 40
 UNCHANGED = "Change nothing"
 
 _TIMEOUTS = 5
-"""After a choice, the run continues for at least this many election timeouts."""
+"""After a choice, the run continues for at most this many election timeouts, and at least for one."""
 
 _MOST_ADDED = MAX_SHARED_EVENTS // MAX_CHOICES - 1
 """The maximum number of events that raftviz simulates for one choice."""
@@ -129,6 +131,7 @@ class _ChoiceTree:
         checker = cursor.checker.on_detached_branch(spare)
         checker.violations += cursor.checker.violations
         self._copy = Session(history, checker)
+        self._bookmarks = cursor.bookmarks if isinstance(cursor, Session) else ()
         self._choices_left, self._events_left = MAX_CHOICES, MAX_SHARED_EVENTS
         self.omitted = 0
         """The number of branches for which ``forks`` has found no room."""
@@ -149,15 +152,30 @@ class _ChoiceTree:
     def continued(self, start: Cursor, end: Cursor, chosen_us: float) -> Stretch:
         """Return a stretch that is long enough to show the effects of a choice at ``chosen_us``."""
         history = self._history
-        until_us = int(chosen_us) + _TIMEOUTS * history.settings.election_timeout_us[1]
-        if end.time_us < until_us and not history.is_recording:
+        timeout_us = history.settings.election_timeout_us[1]
+        until_us = int(chosen_us) + _TIMEOUTS * timeout_us
+        is_told = any(
+            bookmark.time_us > chosen_us and bookmark.is_on(end.branch)
+            for bookmark in self._bookmarks
+        )
+        if end.time_us < until_us and not (history.is_recording or is_told):
             self._open(end).label = end.branch.label
             room = MAX_SHARED_EVENTS - (end.count - start.count)
             self._copy.advance_to(until_us, min(_MOST_ADDED, room))
-            end = self._copy.cursor
+            end = self._quiet_from(max(end.time_us, chosen_us + timeout_us))
         cursor = self._copy.second_cursor()
         cursor.branch = end.branch
         return Stretch(cursor, attrs.evolve(start, branch=end.branch), end)
+
+    def _quiet_from(self, earliest_us: float) -> Cursor:
+        """Return the position in the copy after which only routine follows, but none before ``earliest_us``."""
+        end = self._copy.cursor
+        records = end.branch.records(end.branch.count_at(int(earliest_us)), end.count)
+        last_us = max((record.time_us for record in records if is_notable(record)), default=0)
+        time_us = int(max(earliest_us, last_us) + 2 * self._history.settings.heartbeat_us)
+        if time_us >= end.time_us:
+            return end
+        return Cursor(end.branch, end.branch.count_at(time_us), time_us)
 
     def _open(self, position: Cursor) -> Branch:
         branch = self._history.open_branch(position.branch, position.count, int(position.time_us))

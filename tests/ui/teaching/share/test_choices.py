@@ -5,9 +5,11 @@ import pytest
 from click.testing import CliRunner
 
 from raftviz.cli.pictures import export
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.units import ms
 from raftviz.files.session_writer import SessionWriter, outline_of
+from raftviz.files.startup_document import open_session
 from raftviz.teaching.lessons.sharing import run_choices, shared_run
 from raftviz.teaching.lessons.sharing.run_choices import UNCHANGED, position_at, with_choices
 from raftviz.teaching.lessons.sharing.shared_run import ReaderChoice, ShareError
@@ -56,7 +58,21 @@ def test_the_shown_branch_is_named_after_its_action_and_plays_on():
     session.advance_to(ms(51))
     played = with_choices(whole(session)).played
     assert offers(played) == {50: ["Crash S2", UNCHANGED]}
-    assert played.stretch.end.time_us > ms(1000)
+    assert played.stretch.end.time_us > ms(50) + session.history.settings.election_timeout_us[1]
+
+
+def test_a_choice_plays_until_its_effects_are_over_and_hardly_longer():
+    session = session_of("cluster 3 seed=1 election_timeout=2s..3s\ntimeout S1\nat 100ms\n")
+    crash = with_faults(session, 100).played.forks[0].choices[0].stretch
+    assert leader_of(crash.moment(crash.end.count).state.hosts) is not None
+    assert crash.end.time_us < ms(4000)
+
+
+def test_a_story_with_bookmarks_after_its_choice_ends_where_its_author_ends_it():
+    session = open_session("figure-8")
+    ends = {session.end_of(branch) for branch in session.history.visible}
+    played = with_choices(whole(session)).played
+    assert {stretch.end.time_us for stretch in played.all_stretches()} <= ends
 
 
 def test_a_part_offers_no_branch():
@@ -123,9 +139,9 @@ def test_a_question_keeps_its_secrets_in_a_continued_run():
 
 
 def test_the_choices_together_obey_the_limit_of_events(monkeypatch):
-    monkeypatch.setattr(run_choices, "MAX_SHARED_EVENTS", 300)
+    monkeypatch.setattr(run_choices, "MAX_SHARED_EVENTS", 100)
     _, *choices = with_choices(whole(session_of(BRANCHES))).played.all_stretches()
-    assert 0 < sum(map(len, choices)) <= 300
+    assert 0 < sum(map(len, choices)) <= 100
 
 
 def test_a_page_omits_the_branches_beyond_its_limit(monkeypatch):
@@ -162,7 +178,7 @@ def test_export_says_if_the_page_omits_choices(tmp_path, monkeypatch, most, warn
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("limit", "value"), [("MAX_CHOICES", 1), ("MAX_SHARED_EVENTS", 300)])
+@pytest.mark.parametrize(("limit", "value"), [("MAX_CHOICES", 1), ("MAX_SHARED_EVENTS", 100)])
 def test_the_window_says_how_many_choices_a_page_omits(shared_window, monkeypatch, limit, value):
     session = session_of(BRANCHES)
     possible = len([*with_choices(whole(session)).played.all_stretches()])
