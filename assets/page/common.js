@@ -66,7 +66,15 @@ function showPanels(node, panels) {
   const open = Boolean(node.querySelector("[open]"));
   node.replaceChildren(...panels.map(prose));
   for (const details of node.querySelectorAll("details")) details.open = open;
+  if (panels.length) queueMicrotask(markCutOff); // By then, the caller has placed the panels.
 }
+
+/** Give a hint to each picture or table that is wider than its place, because a phone has no scroll bars. */
+function markCutOff() {
+  for (const view of document.querySelectorAll(".view, .panel")) view.classList.toggle("cut-off", view.scrollWidth > view.clientWidth + 1);
+}
+addEventListener("resize", markCutOff);
+addEventListener("toggle", markCutOff, true);
 
 const darkness = matchMedia("(prefers-color-scheme: dark)");
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");

@@ -47,13 +47,14 @@ class StepView {
     this.reached = 0;
     this.sentence = element("p.sentence");
     this.sentence.setAttribute("aria-live", "polite");
-    this.stage = new PictureStage(element("section.card.stage"));
+    const isCase = Boolean(this.parts[0].question?.moves);
+    // A case keeps its picture in view above its list, so it has no room to stack.
+    this.stage = new PictureStage(element("section.card.stage"), !isCase);
     this.textCard = Object.assign(element("div.story"), { tabIndex: 0 });
     this.main = Object.assign(element("button.primary"), { id: "go" });
     this.later = button("button.later", links.later, "Answer later");
     const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
     const lesson = element("section.card.lesson", this.textCard, this.sentence, element("div.row", back, this.later, this.main));
-    const isCase = Boolean(this.parts[0].question?.moves);
     $("main").replaceChildren(...(this.parts[0].rest || isCase ? [this.stage.node, lesson] : [lesson]));
     const answered = this.parts.findLastIndex((part) => this.answerTo(part) !== undefined);
     if (isCase) this.showCase();

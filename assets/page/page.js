@@ -670,8 +670,11 @@
   /** The first passage that hides the later ones: a question, or a lesson's task or text whose moment the reader has not reached. */
   const barrier = () => slide.passages.find((passage) => (passage.question || passage.at) && !passage.isRevealed);
 
+  const isReached = ([count, when]) => panes[0].count >= count && time >= Math.min(when, slide.duration);
+  /** Whether a task has had its effect. The run can go on for a while before the next text begins. */
+  const isDone = (passage) => !!passage?.work && isReached(passage.known);
+
   function revealReachedPassages() {
-    const isReached = ([count, when]) => panes[0].count >= count && time >= Math.min(when, slide.duration);
     while (barrier()?.at && (isReached(barrier().at) || isReached(limit()))) barrier().isRevealed = true;
   }
 
@@ -696,6 +699,7 @@
     ownStage = new PictureStage(element("section.card.own-stage"));
     $("main").append(ownStage.node, element("section.card.own-column", text, main));
     const lead = (column, label, run) => {
+      if (text.contains(document.activeElement)) main.focus({ preventScroll: true });
       text.replaceChildren(column);
       Object.assign(main, { textContent: label, onclick: onFirstTap(run) });
       text.scrollTop = text.scrollHeight;
@@ -706,7 +710,7 @@
       playAnswer(passage);
       textCard.focus({ preventScroll: true });
     };
-    playWrongDecision(ownStage, story, { question: passage.question, lead, goOn });
+    playWrongDecision(ownStage, story, { question: passage.question, lead, goOn, endsOnPicture: true });
     main.focus({ preventScroll: true });
   }
 
@@ -753,8 +757,9 @@
     }
     const advice = element("p.muted", slide.hasCluster ? "Answer first, and then you'll see what happens." : "Choose an answer.");
     const facts = passage.facts && element("p", passage.facts);
+    const group = Object.assign(element("div.choices", ...buttons), { tabIndex: -1 });
     // The first card stays, because it has the reader's marks.
-    return (passage.card ??= element("div.question", facts, element("p.asked", element("b", passage.question)), element("div.choices", ...buttons), advice));
+    return (passage.card ??= element("div.question", facts, element("p.asked", element("b", passage.question)), group, advice));
   }
 
   /** Return an answered question. The verdict and the explanation wait for the deciding event. */
@@ -820,9 +825,12 @@
   /** Return what the reader must do next: answer, play, or continue to the moment of the next text. */
   function openWork(next) {
     if (next.question && isDueQuestion(next)) return questionCard(next);
-    if (next.work) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Press Play. The text will continue afterward."));
-    return opened ? "" : element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
+    if (next.work && !isDone(next)) return element("div", playOnClick(element("div.work", prose(next.work)), toggle), element("p.muted", "Press Play. The text will continue afterward."));
+    const way = !opened && element("p", button("button.read-on", () => restAt(next.asked ?? next.at), "Continue"));
+    return element("div", next.work && doneLine(next), way);
   }
+
+  const doneLine = (task) => element("p.work.done", `${TICK} ${task.line}`);
 
   function proofSoFar() {
     const finished = data.slides.slice(0, $("slide").selectedIndex + 1).filter((step) => step.isFinished && step.lesson === slide.lesson);
@@ -835,7 +843,7 @@
     const fitting = unfoldedTexts(texts);
     const unfolded = texts.filter((text) => fitting.includes(text) || (text.text && slide.hasSliders));
     panes[0].band.hidden = isDeciding() || unfolded.some((text) => !text.work) || (!!next?.isReached && panes[0].count === next.asked[0]);
-    const state = [stage(), slide.passages.indexOf(next), next?.isReached, !opened, ...unfolded.map((text) => texts.indexOf(text))].join();
+    const state = [stage(), slide.passages.indexOf(next), next?.isReached, isDone(next), !opened, ...unfolded.map((text) => texts.indexOf(text))].join();
     if (state === columnState) return;
     columnState = state;
     slide.isFinished = !next;
@@ -845,7 +853,7 @@
     }
     const sections = unfolded.map((text) => {
       if (text.question) return answerCard(text);
-      return text.work ? element("p.work.done", `${TICK} ${text.line}`) : element("div.narration", prose(text.text));
+      return text.work ? doneLine(text) : element("div.narration", prose(text.text));
     });
     const way = opened ? element("p", button("button.read-on", () => restAt(opened.from), "Return")) : "";
     const hadFocus = textCard.contains(document.activeElement);
@@ -966,7 +974,8 @@
   function play() {
     const [last, end] = limit();
     if (time >= end && panes[0].count >= Math.min(last, panes[0].times.length - 1)) {
-      if (question()) return textCard.querySelector(".choices > *")?.focus();
+      // The focus must not land on an answer, because the next Space would give it.
+      if (question()) return textCard.querySelector(".choices")?.focus();
       moveTo(0, panes[0], 0);
       if (forkHere()) return offer(forkHere());
     }
@@ -1122,14 +1131,14 @@
     ...(data.slides.length > 1 && { PageDown: () => turn(1), PageUp: () => turn(-1) }),
   };
   addEventListener("keydown", (event) => {
-    const isTheirs = event.target.matches(event.key === " " ? "button:not(#controls *), summary, select, [type=text]" : "select, [type=text]");
+    const isTheirs = event.target.matches(event.key === " " ? "button:not(#controls *, #slides *), summary, select, [type=text]" : "select, [type=text]");
     if (isTheirs || event.ctrlKey || event.altKey || event.metaKey || !Object.hasOwn(keys, event.key)) return;
     if (ownStage && !event.key.startsWith("Page")) return;
     event.preventDefault();
     keys[event.key](event);
   });
   // Firefox clicks the button with the focus when Space is released, even if the key was handled.
-  $("controls").onkeyup = (event) => event.key === " " && event.target.matches("button") && event.preventDefault();
+  $("controls").onkeyup = $("slides").onkeyup = (event) => event.key === " " && event.target.matches("button") && event.preventDefault();
   $("play").onclick = toggle;
   $("home").onclick = keys.Home;
   $("back").onclick = (event) => step(-1, event.shiftKey ? levels.CHANGE : 0, true);

@@ -3,7 +3,8 @@ const FADE_MS = 450;
 const PICTURE_MS = 1500;
 const WORD_MS = 220;
 
-const pictureCanvas = ({ size, spots, words, caption }) => paintedCanvas(size, spots.map((spot) => data.spots[spot]), words ?? caption);
+const placedSpots = ({ placed, spots }) => placed ?? spots.map((spot) => data.spots[spot]);
+const pictureCanvas = (picture) => paintedCanvas(picture.size, placedSpots(picture), picture.words ?? picture.caption);
 
 /** Return the scale below which a finger would touch two targets. Messages can be too close for any scale. */
 function leastScale(targets) {
@@ -11,9 +12,33 @@ function leastScale(targets) {
   return Math.min(1.5, data.finger / Math.min(...distances));
 }
 
+const phoneScreen = matchMedia("(max-width: 599px)");
+const GAP = 6;
+
+/** Return a picture whose cards stand below its ring, if they stood beside it. Its first `cardSpots` spots are the cards. */
+function stacked(picture) {
+  const { ring, logs, cardSpots } = picture;
+  if (!logs?.[0]) return picture;
+  const edges = picture.spots.slice(0, cardSpots).flatMap((number) => {
+    const [symbol, , y] = data.spots[number];
+    const [, top, , height] = data.symbols[symbol];
+    return [y + top, y + top + height];
+  });
+  const [top, bottom] = edges.length ? [Math.min(...edges), Math.max(...edges)] : [0, 0];
+  const width = Math.max(ring[2], logs[2]);
+  const moved = (x, y, isCard) => (isCard ? [x - logs[0] + (width - logs[2]) / 2, y - top + ring[3] + GAP] : [x + (width - ring[2]) / 2, y]);
+  const placed = placedSpots(picture).map(([symbol, x, y], at) => [symbol, ...moved(x, y, at < cardSpots)]);
+  const targets = picture.targets.map((target) => {
+    const [x, y] = moved(target.x, target.y, target.isTile);
+    return { ...target, x, y };
+  });
+  return { ...picture, size: [width, ring[3] + GAP + bottom - top], placed, targets };
+}
+
 class PictureStage {
-  constructor(node) {
-    this.node = node;
+  /** With `stacks`, a phone shows the cards below the ring. */
+  constructor(node, stacks = false) {
+    Object.assign(this, { node, stacks });
     this.panels = element("div.panels");
   }
 
@@ -22,8 +47,9 @@ class PictureStage {
   }
 
   /** Show a picture with elements below it. `buttonOf` returns the button for the value of a target. */
-  show(picture, below, buttonOf) {
+  show(prepared, below, buttonOf) {
     this.stop();
+    const picture = this.stacks && phoneScreen.matches ? stacked(prepared) : prepared;
     const [width, height] = picture.size;
     const frame = Object.assign(element("div.picture", pictureCanvas(picture)), { tabIndex: -1 });
     const targets = buttonOf ? picture.targets : [];
@@ -49,7 +75,10 @@ class PictureStage {
   replace(...children) {
     const focused = document.activeElement;
     const hadFocus = this.node.contains(focused);
+    // The hint stays while the new picture is measured. Otherwise, the page would jump.
+    if (this.node.querySelector(".view.cut-off") && children[0].matches(".view")) children[0].classList.add("cut-off");
     this.node.replaceChildren(...children);
+    markCutOff();
     const buttons = hadFocus ? [...this.node.querySelectorAll("button:enabled")] : [];
     (buttons.find(({ name }) => name === focused.name) ?? buttons.at(-1))?.focus({ preventScroll: true });
   }

@@ -1,5 +1,5 @@
-// Leads through a wrong decision: its story, its verdict, and then both endings. The window has the same order.
-// The story of a wrong idea has no verdict, so its endings follow the last move by themselves.
+// Leads through a wrong decision: its story, its verdict, and then both endings.
+// In homework, the story of a wrong idea has no verdict, so its endings follow the last move by themselves.
 // raftviz/ui/teaching/share/story_pictures.py prepares the pictures and the words.
 
 /** Return a verdict about a wrong decision. Only an unsafe one is red. */
@@ -7,8 +7,9 @@ const mistakeLine = (line, { isUnsafe }) => element(isUnsafe ? "p.judged.broken"
 
 /** Play a story on a `PictureStage`.
  * `lead` shows an element in the column, and gives the main button a text and a function.
- * The missing rule appears with Raft's ending. After that, the button calls `goOn`. */
-function playWrongDecision(stage, story, { question, lead, goOn }) {
+ * The missing rule appears with Raft's ending. After that, the button calls `goOn`.
+ * With `endsOnPicture`, it calls `goOn` beside the last picture, and only a link leads to both endings. */
+function playWrongDecision(stage, story, { question, lead, goOn, endsOnPicture = false }) {
   const { playback, endings, hasPremise, words } = story;
   const [opening, ...moves] = playback.map(({ caption }) => caption);
   const column = (told, showsEndings = false) => {
@@ -21,7 +22,8 @@ function playWrongDecision(stage, story, { question, lead, goOn }) {
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
       isOver && !showsEndings && element("p.outcome", endings[0].caption),
       isOver && words.verdict && mistakeLine(words.verdict, story),
-      showsEndings && story.rule && element("div.explanation", element("p.rule", story.rule)),
+      (showsEndings || (isOver && endsOnPicture)) && story.rule && element("div.explanation", element("p.rule", story.rule)),
+      isOver && endsOnPicture && !showsEndings && element("p", button("button.link.compare", compare, words.compare)),
     );
   };
   const compare = () => {
@@ -31,6 +33,7 @@ function playWrongDecision(stage, story, { question, lead, goOn }) {
   const sequel = words.verdict ? undefined : compare;
   const onPicture = (index) => {
     if (index < moves.length) lead(column(index), words.skip, sequel ?? (() => stage.showPlayback(pictures, moves.length)));
+    else if (endsOnPicture) lead(column(index), words.goOn, goOn);
     else lead(column(index), words.compare ?? words.skip, compare);
   };
   const pictures = { pictures: playback, title: "With your answer: picture", onPicture, sequel };

@@ -52,5 +52,4 @@ def test_a_wrong_decision_in_a_teachers_moment_plays_up_to_the_rule(qapp, browse
     browser.click(".question button", "Yes")
     browser.wait_until(lambda: browser.texts(".own-story .judged.broken"))
     assert not browser.find(".cluster").is_displayed()
-    browser.press(Keys.ENTER)
     assert browser.text(".rule")

@@ -49,6 +49,25 @@ A majority has voted.
 ```
 """
 
+TASK = """
+# Crash
+
+```{until} Crash S2.
+crashed(S2)
+```
+
+```{solution}
+run 1ms
+crash S2
+```
+
+```{do}
+run 20ms
+```
+
+Time has passed.
+"""
+
 REASON = "vote for S1. You hadn't voted in term 1."
 
 END = "\n# End\n\nThat is all.\n"
@@ -118,12 +137,59 @@ def test_a_wrong_decision_plays_before_anything_of_rafts_answer(page):
     page.click(".lead")
     assert page.texts(".own-story li")
     assert page.texts(".judged")
-    assert not page.texts(".endings, .ending-diagram, .explanation")
-    page.press(Keys.ENTER)
+    assert not page.texts(".endings, .ending-diagram, .verdict")
+    page.find(".compare, .lead").send_keys(Keys.ENTER)
     assert page.texts(".ending-diagram canvas")
     page.click("[name=cards-or-diagram]")
     assert len(page.texts(".endings canvas")) == 2
     assert REASON not in page.text(".own-story")
+
+
+@pytest.mark.parametrize("page", ["lesson"], indirect=True)
+def test_the_main_button_leads_from_the_outcome_past_the_diagrams(page):
+    page.run("window.setTimeout = () => {}")
+    choose(page, "No")
+    page.click(".lead")
+    assert page.texts(".outcome")
+    assert page.texts(".own-stage .picture")
+    page.press(Keys.ENTER)
+    assert not page.texts(".own-stage")
+
+
+@pytest.mark.parametrize("page", ["homework"], indirect=True)
+def test_a_phone_shows_the_ring_and_the_cards_whole(page):
+    view = page.find(".view")
+    assert view.get_property("scrollWidth") == view.get_property("clientWidth")
+    assert not page.texts(".cut-off")
+
+
+@pytest.mark.parametrize("page", ["homework"], indirect=True)
+def test_a_picture_that_is_too_wide_says_so(page):
+    choose(page, "No")
+    page.click(".lead")
+    page.click(".lead")
+    assert page.texts(".ending-diagram.cut-off")
+
+
+@pytest.mark.parametrize("page", ["lesson"], indirect=True)
+def test_space_gives_no_answer(page):
+    page.press(Keys.SPACE, Keys.SPACE, Keys.SPACE)
+    assert page.texts(".asked")
+
+
+@pytest.mark.parametrize("page", ["lesson"], indirect=True)
+def test_space_does_not_repeat_a_click_on_next(page):
+    page.run("document.getElementById('next-slide').focus()")
+    page.press(Keys.SPACE)
+    assert page.find("#slide").get_property("selectedIndex") == 0
+
+
+def test_a_task_is_ticked_as_soon_as_it_has_had_its_effect(phone, folder):
+    phone.open(write_page(folder / "task.html", shared_step(lesson(TASK, HEAD), 0)))
+    while not phone.texts(".work.done, .earlier button + button"):
+        phone.press(Keys.ARROW_RIGHT)
+    assert phone.text(".work") == "✓ Crash S2."
+    assert "Time has passed." not in phone.text(".story")
 
 
 def test_rafts_reason_follows_the_story_of_a_wrong_decision(page):

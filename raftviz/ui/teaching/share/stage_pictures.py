@@ -125,6 +125,9 @@ class StagePictures:
         boxes |= {picked: sign.box for picked in others if (sign := ring.sign(picked))}
         return {
             "size": areas.size,
+            "ring": areas.ring,
+            "logs": areas.logs,
+            "cardSpots": len(pieces),
             "spots": [*map(self._spots.number, spots)],
             **around,
             "words": f"{ring_text(ring, state.servers, state.moment.naming)} {cards_text(table)}",
