@@ -26,7 +26,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.ring import shown_clients
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.teaching.decisions.cards import DecisionCard
+from raftviz.ui.teaching.decisions.cards import DecisionCard, entry_answers
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.stage.resting.pictures import pictures_of_round
 from tests.ui.user import Person
@@ -127,6 +127,15 @@ def test_a_page_shows_the_viewpoint_only_before_the_answer(tmp_path) -> None:
     first, *_, last = run.moments(run.stretches[0])
     assert first.secrecy.viewpoint
     assert not last.secrecy.viewpoint
+
+
+def test_the_last_committed_entry_can_be_chosen_and_commits_nothing_new() -> None:
+    decisions = (draw_round("follower-commit", number, 5).decision for number in range(1, 50))
+    decision = next(found for found in decisions if found.server.commit_index)
+    answers = entry_answers(decision)
+    assert [entry.index for entry in answers.objects(answers.none)] == [
+        decision.server.commit_index
+    ]
 
 
 def test_a_click_on_an_entry_answers(person: Person) -> None:

@@ -106,8 +106,8 @@ class DecisionCard(QWidget):
 
 
 def entry_answers(decision: OpenDecision) -> PictureAnswers:
-    """Return the entries with which the student deletes or commits."""
-    *indexes, nothing = decision.answers
+    """Return the entries to delete from or commit up to. The last committed one means “nothing new”."""
+    indexes, nothing = decision.answers, decision.answers[-1]
     me, message = decision.server, decision.flight.message
     terms = {entry.index: entry.term for entry in me.log if entry.index in indexes}
     if decision.name == COMMIT and isinstance(message, AppendEntriesRequest):
