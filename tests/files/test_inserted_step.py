@@ -39,7 +39,7 @@ def longer(released: LessonText, request: pytest.FixtureRequest) -> LessonText:
 
 
 def test_a_student_continues_at_the_same_step(path, released, longer):
-    store = ProgressStore(path, "Max")
+    store = ProgressStore(path, "Ned")
     before, after = (
         text.parse().ids.steps[left_step(store, text).number] for text in (released, longer)
     )
@@ -47,14 +47,14 @@ def test_a_student_continues_at_the_same_step(path, released, longer):
 
 
 def test_the_work_in_that_step_stays(path, released, longer):
-    store = ProgressStore(path, "Max")
+    store = ProgressStore(path, "Ned")
     before, after = resumed_work(store, released), resumed_work(store, longer)
     assert after["step"] == before["step"]
     assert after["answers"].items() >= before["answers"].items()
 
 
 def test_finished_steps_stay_finished(path, released, longer):
-    store = ProgressStore(path, "Max")
+    store = ProgressStore(path, "Ned")
     before, after = (store.progress_in(text.parse().ids).steps for text in (released, longer))
     assert after == before != set()
 

@@ -31,6 +31,19 @@ EDITION = 14
 SAMPLE_LESSON, SAMPLE_PLAN = "partitions", "three-steps"
 PLACES = stored(EDITION, "places")
 
+CHANGED_STEPS = {
+    "why-agree": {"reading-the-diagram", "reading-the-responses"},
+    "partitions": {"acknowledged-before-the-split", "the-next-commit"},
+    "clients": {
+        "the-same-story-with-sessions",
+        "repeat-a-request-yourself",
+        "summary",
+        "it-really-happened-jetcd",
+    },
+    "snapshots": {"summary-of-snapshots", "a-second-snapshot", "it-really-happened-consul-2019"},
+}
+"""The edition's steps that have been merged or moved, so a place in them has no moves to keep."""
+
 
 def sampled(values, sample):
     """Return the values as parameters, of which only ``sample`` isn't a long test."""
@@ -76,6 +89,7 @@ def places(progress: Path, lesson: str) -> dict:
         student: stored_meaning.resumed_work(ProgressStore(progress, student), installed(lesson))
         for student in PLACES
         if lesson in PLACES[student]
+        and PLACES[student][lesson]["step"] not in CHANGED_STEPS.get(lesson, ())
     }
 
 
@@ -133,7 +147,7 @@ def test_each_place_keeps_its_moves_and_answers(progress, reword_course, lesson)
 
 def test_a_place_in_an_earlier_edition_is_carried_over(tmp_path, tmp_path_factory, reword_course):
     progress = shutil.copy(unpacked(13, "work", tmp_path_factory) / "progress.sqlite", tmp_path)
-    store = ProgressStore(Path(progress), "Sue")
+    store = ProgressStore(Path(progress), "Uma")
     before = stored_meaning.resumed_work(store, installed("clients"))
     reword_course()
     assert before["answers"]

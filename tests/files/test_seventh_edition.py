@@ -46,6 +46,7 @@ REWRITTEN = {
         "pre-vote-and-check-quorum",
         "what-is-committed",
         "why-raft-is-safe",
+        "clients",
         "snapshots",
         "changing-members",
     ),
@@ -59,6 +60,7 @@ REWRITTEN = {
         "reads-with-leases",
         "replicating-a-command",
         "why-raft-is-safe",
+        "clients",
         "snapshots",
         "changing-members",
     ),
@@ -142,8 +144,8 @@ class TestProgress:
     @with_progress
     def test_the_same_lessons_are_finished(self, work, student):
         finished = stored_meaning.finished_lessons(progress(work, student))
-        # The lesson no longer has the only step that was unfinished.
-        shortened = ["changing-members"] if student == "Fay" else []
+        # These lessons no longer have the only step that was unfinished.
+        shortened = ["changing-members", "clients", "partitions"] if student == "Fay" else []
         assert finished == sorted([*stored("progress")[student]["finished"], *shortened])
 
     @with_progress

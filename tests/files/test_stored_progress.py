@@ -32,10 +32,12 @@ from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-REBUILT_STEPS = {12: {"the-cut-heals"}, 13: {"the-cut-heals"}, 14: set()}
-"""Each edition's steps that begin with other actions today, so a stored place begins its step again."""
+_MERGED = {"reading-the-diagram", "the-same-story-with-sessions"}
 
-ADDED_STEPS = {12: {"the-next-commit"}, 13: {"the-next-commit"}, 14: set()}
+REBUILT_STEPS = {12: {"the-cut-heals"}, 13: {"the-cut-heals", *_MERGED}, 14: _MERGED}
+"""Each edition's steps that have other actions today, so a stored place begins its step again."""
+
+ADDED_STEPS = {12: set(), 13: set(), 14: set()}
 """The steps each edition is missing. They count as finished if a student's place lies after them."""
 
 _DELETED = "click-every-entry-that-will-be-deleted-if-any"
@@ -45,7 +47,9 @@ _OF_LESSON_7 = {
     _DELETED: {_DELETED: [3, True]},
 }
 
-ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7, 14: {}}
+_OF_LESSON_13 = {"ticket-for-a-late-repetition": {"ticket-for-a-late-repetition": [0, True]}}
+
+ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7 | _OF_LESSON_13, 14: {}}
 """The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
 
 
@@ -158,7 +162,10 @@ def test_a_step_with_another_cluster_keeps_no_progress(work, student):
 def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, student, lesson):
     text, expected = installed(lesson), stored(edition, "places")[student][lesson]
     resumed = stored_meaning.resumed_work(progress(work, student), text)
-    if expected["step"] not in {*text.parse().ids.steps} - REBUILT_STEPS[edition]:
+    *steps, last = text.parse().steps
+    # Opening a last step without work finishes the lesson, so it has no progress to keep.
+    resumable = {step.id for step in steps} | ({last.id} if last.has_work else set())
+    if expected["step"] not in resumable - REBUILT_STEPS[edition]:
         assert resumed is None
         return
     answers = {}

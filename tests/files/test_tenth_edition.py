@@ -139,7 +139,9 @@ class TestProgress:
     @with_progress
     def test_the_same_lessons_and_hunts_are_finished(self, work, student):
         finished = stored_meaning.finished_lessons(progress(work, student))
-        assert finished == stored("progress")[student]["finished"]
+        # The lesson no longer has the only step that was unfinished.
+        shortened = ["snapshots"] if student == "Fay" else []
+        assert finished == sorted([*stored("progress")[student]["finished"], *shortened])
 
     @with_progress
     def test_the_first_answers_stay(self, work, student):

@@ -35,10 +35,7 @@ def click(window, name):
 @pytest.mark.parametrize(
     ("step", "clicks"),
     [
-        (
-            "clients#the-same-story-with-sessions",
-            "Lose > Lose the result, Retry > S1, S1 Copy to all",
-        ),
+        ("clients#the-same-story-with-sessions", "Lose > Lose the result"),
         ("clients#sessions-expire", "S1 +, S1 Copy to all, Retry > S1, S1 Copy to all"),
         (
             "reads-with-read-index#an-answer-for-ann",
@@ -64,7 +61,8 @@ def test_the_visible_buttons_finish_a_step(shared_window, step, clicks):
             choose(path)
         while person.session.playback.playing:
             person.wait(2, frames=1)
-    assert student.run.current.is_done
+    current = student.run.current
+    assert len(current.done_tasks) == len(current.step.tasks) > 0
 
 
 def test_the_cards_have_no_buttons_in_a_step_that_needs_only_a_read(shared_window):
