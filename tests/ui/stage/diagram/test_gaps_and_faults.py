@@ -161,6 +161,18 @@ def test_a_message_that_arrives_after_its_link_was_cut_says_that_it_was_sent_bef
     assert [it.lanes for it in arrows if it.note == "sent earlier"] == [(1, 2)]
 
 
+def test_a_delayed_message_from_the_past_leaves_before_the_starting_state_of_its_sender():
+    scope = scope_after(
+        "whiteboard on\nelect S1 with S2 S3\nrequest x=1 to S1\ncopy S1 -> S2 but hold response\n"
+        "elect S2 with S3 S4\nrelease message S2 -> S1",
+        "5 no_op=off",
+    )
+    release = max(scope.end.branch.act_numbers(0, scope.end.count))
+    places = sheet_of(attrs.evolve(scope, first=release)).panels[0].places
+    (response,) = places.arrows
+    assert all(response.path[0][0] < start.box.x for start in places.starts)
+
+
 @pytest.mark.parametrize(
     ("servers", "earlier", "later", "words"),
     [

@@ -267,7 +267,8 @@ class Placement:
         """Return the corners of an arrow. The arrow of a message that has not arrived ends before the receiver."""
         font, (y, goal_y) = self.sizes.font, (self.ys[lane] for lane in arrow.lanes)
         toward, half = copysign(font, goal_y - y), copysign(self._pitch / 2, goal_y - y)
-        x = self.edge  # An earlier message begins where the starting states end.
+        # An earlier message begins where the starting states end. A delayed one is older than they are.
+        x = self.area.x - 0.6 * font if arrow.note else self.edge
         if arrow.origin >= self.diagram.since:
             origin = self._stations[arrow.start]
             x = origin.box.at(1, 0)[0] - 0.3 * font if arrow.is_response else origin.out
