@@ -25,7 +25,7 @@ _ARRANGING = QEvent.Type.Show, QEvent.Type.Resize, QEvent.Type.FontChange
 class DiagramSwitch(QWidget):
     """Until the user chooses, it shows the diagrams if they fit, and otherwise the ``cards``.
 
-    Diagrams that are too wide get pages, and open on the page with the decision.
+    Diagrams that are too wide get pages, and open on the page with the decision, or else the ending.
     """
 
     arranged = Signal()
@@ -121,7 +121,7 @@ class DiagramSwitch(QWidget):
             return False
         scope, section = self._scopes[0], self._chosen_section
         if section is None:
-            section = scope.story.section_of(scope.focus or 0) - 1
+            section = scope.story.section_of(scope.focus or scope.end.count) - 1
         later = range(1, len(self._pages))
         return self._show_page(sum(self._sections_before(page) <= section for page in later))
 

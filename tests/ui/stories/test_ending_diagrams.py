@@ -1,5 +1,6 @@
 """The diagrams of endings: what they are about, and when the cards come first."""
 
+import attrs
 import pytest
 from PySide6.QtWidgets import QWidget
 
@@ -141,6 +142,12 @@ class TestPages:
 
     def test_a_story_that_is_too_wide_opens_on_the_page_with_the_decision(self, view):
         assert all(it.first <= it.focus < it.end.count for it in shown_scopes(view))
+
+    def test_a_story_without_a_decision_opens_on_the_page_with_its_ending(self, view):
+        wrong, _ = of_changed_rule("commit_any_term", Secrecy()).endings
+        view.show_scopes([attrs.evolve(wrong.titled_scope, focus=None)])
+        view.resize(view.width() - 100, 900)
+        assert view.tabs.page == view.tabs.page_count - 1 > 0
 
     def test_each_sentence_is_on_one_page(self, view):
         numbers = []
