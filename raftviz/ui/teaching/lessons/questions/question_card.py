@@ -54,6 +54,13 @@ WITHOUT_CHANGE = "Here's what happens without your change:"
 RETURN_FIRST = "Go back to that cluster before you answer. The tasks you've finished still count."
 
 
+def _needs_stage(run: LessonRun) -> bool:
+    """Return whether the student has to click in the picture, for a task or for the open question."""
+    if question := run.current.question:
+        return question.kind != "choose" or bool(targets_of(question, run.lesson.servers))
+    return bool(run.current.current_tasks)
+
+
 def _is_guess(question: Question, lessons: LessonController) -> bool:
     """Return whether a wrong answer costs nothing. In homework, each question has its points."""
     return question.is_guess and not lessons.is_homework
@@ -263,7 +270,7 @@ class PredictCard(QuestionCard):
             form.hide_button_until_selected()
 
     def _use_stage(self, at: int, run: LessonRun, stage: SessionController) -> None:
-        """Let the stage take the answer, or show the result if the step has not continued with other work."""
+        """Let the stage take the answer, or show the result unless the next work needs the stage."""
         answer, step = self._answer, run.current
         if self._is_open:
             form = self._point_form(run, stage)
@@ -277,7 +284,7 @@ class PredictCard(QuestionCard):
                 result.add_differences(answer.correct.value)
                 if self._slide_text is not None and self.result is None:
                     result.add_correct_answer(answer.correct.value)
-                if at == max(step.answers) and not (step.question or step.current_tasks):
+                if at == max(step.answers) and not _needs_stage(run):
                     result.show_on_stage(stage)
             result.setVisible(bool(result.text()))
 

@@ -158,6 +158,17 @@ def load(person: Person, path: Path, text: str) -> None:
     delete_old_widgets()
 
 
+def test_the_verdicts_stay_beside_a_question_that_has_a_list(person: Person, tmp_path) -> None:
+    load(
+        person,
+        tmp_path,
+        HEAD + SERVERS + "\n```{predict} Is that fair?\n- [x] Yes\n- [ ] No\n```\n",
+    )
+    give_answer(person.window, 1 + 2 + 4)
+    assert person.window.lessons.run.current.question
+    assert person.window.controller.picture_question.verdict(PickedServer(1)) == "right"
+
+
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("step", "clicks", "answer"),
