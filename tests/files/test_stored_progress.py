@@ -34,8 +34,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 _MERGED = {"reading-the-diagram", "the-same-story-with-sessions"}
 
-REBUILT_STEPS = {12: {"the-cut-heals"}, 13: {"the-cut-heals", *_MERGED}, 14: _MERGED}
-"""Each edition's steps that have other actions today, so a stored place begins its step again."""
+REBUILT_STEPS = {
+    12: {"the-cut-heals"},
+    13: {"the-cut-heals", *_MERGED},
+    14: {"shorter-election-timeouts", *_MERGED},
+}
+"""Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
 
 ADDED_STEPS = {12: set(), 13: set(), 14: set()}
 """The steps each edition is missing. They count as finished if a student's place lies after them."""
