@@ -65,7 +65,8 @@ def write_offer(moment: Moment, server: int) -> Offer:
     machine = moment.history.settings.options.machine
     target = _receiver(moment, server)
     # A slide continues its example. The tasks of a lesson can rely on the key x.
-    command = partial(next_command, moment.state, machine, keeps_key=moment.staging.is_slide)
+    bookings, keeps_key = moment.staging.bookings, moment.staging.is_slide
+    command = partial(next_command, moment.state, machine, bookings, keeps_key=keeps_key)
     return attrs.evolve(
         _request(moment, names, server, generate_command(machine, "x", 1, -1)),
         find_action=lambda: acts.Request(command(), target),

@@ -66,6 +66,8 @@ class Staging:
     """Whether the tiles have only terms, as in the paper. Then sentences name no entry by its command."""
     permissions: Permissions = ALL_PERMITTED
     labels: ServerLabels = ()
+    bookings: tuple[str, ...] = ()
+    """The bookings in the solution of a step. *Write* offers them first, because later steps name these passengers."""
     verdicts: tuple[VerdictMarks, ...] = ()
     diagram: Hashable = None
     """What an author shows in place of the stage. Its class is in a higher layer, so read it with ``diagram_of``."""

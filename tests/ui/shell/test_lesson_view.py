@@ -127,6 +127,11 @@ def test_a_step_gets_a_button_for_an_action_of_its_solution() -> None:
     assert tools_of(parsed, parsed.steps[0]) == ("heal",)
 
 
+def test_a_membership_change_in_the_solution_gets_a_button_that_needs_no_selection() -> None:
+    parsed = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nmembers S2 S3\n"))
+    assert tools_of(parsed, parsed.steps[0]) == ("change-members",)
+
+
 def test_a_read_in_the_solution_gets_a_button_that_needs_no_typing() -> None:
     parsed = lesson(CRASH.replace("\ncrash S1\n", "\ncrash S1\nrequest get x to S2\n"))
     assert tools_of(parsed, parsed.steps[0]) == ("read-from",)

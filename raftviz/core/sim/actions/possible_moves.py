@@ -1,8 +1,8 @@
 """The moves that are possible in a position of the whiteboard, for the window and for searches."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
-from itertools import count
+from itertools import chain, count
 from string import ascii_uppercase
 
 from raftviz.core.sim.actions import types as acts
@@ -95,7 +95,9 @@ def next_request(world: World, leader: int) -> acts.Action:
     return with_own_client(request, world)
 
 
-def next_command(context: ActionContext, machine: str, *, keeps_key: bool = False) -> str:
+def next_command(
+    context: ActionContext, machine: str, preferred: Iterable[str] = (), *, keeps_key: bool = False
+) -> str:
     """Return a command that no log has yet. For a map, it writes x, or the last written key if ``keeps_key`` is true.
 
     If the last written key is a word, such as “gate”, it is always reused, because x would not fit the scenario.
@@ -111,7 +113,7 @@ def next_command(context: ActionContext, machine: str, *, keeps_key: bool = Fals
     last_key = _last_key(context) if machine == "map" else "x"
     key = last_key if keeps_key or len(last_key) > 1 else "x"
     numbered = partial(lettered_command, key=key) if machine == "map" else booking
-    commands = map(numbered, count(sent))
+    commands = chain(preferred, map(numbered, count(sent)))
     return next(command for command in commands if command not in used)
 
 

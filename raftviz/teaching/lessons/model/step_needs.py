@@ -7,6 +7,7 @@ from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import MISHAP
 from raftviz.core.sim.needs import CardControl, Need, subjects
+from raftviz.raft.state_machine import passenger_of
 from raftviz.teaching.lessons.model.blocks import Solution, Task, ViewDirective
 from raftviz.teaching.lessons.model.lesson import ChallengeRules, Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import Question
@@ -26,8 +27,8 @@ _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
     "compact": (acts.Compact,),
     "wipe": (acts.Wipe,),
     "add-server": (acts.CreateServer,),
-    "add-member": (acts.ChangeMembers,),
-    "change-members": (),
+    "add-member": (),  # It's disabled until the student selects the right server.
+    "change-members": (acts.ChangeMembers,),
     "act": (),
     "load": _SETTINGS,
 }
@@ -64,6 +65,12 @@ _CARD_CONTROLS: dict[CardControl, tuple[type[acts.Action], ...]] = {
 def _solution_actions(step: LessonStep) -> list[acts.Action]:
     solution = (placed.statement for block in step.all(Solution) for placed in block.statements)
     return [statement.act for statement in solution if isinstance(statement, ActionStatement)]
+
+
+def solution_bookings(step: LessonStep) -> tuple[str, ...]:
+    """Return the commands with which the solution of a step books seats."""
+    requests = (act for act in _solution_actions(step) if isinstance(act, acts.Request))
+    return tuple(request.command for request in requests if passenger_of(request.command))
 
 
 def unneeded_offers(lesson: Lesson, step: LessonStep) -> frozenset[str]:
@@ -108,7 +115,7 @@ def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
     used = {id_ for act in _solution_actions(step) for id_ in _tools_for(act)}
     if "add-server" in used:
-        used.discard("add-member")  # *Add a server* also makes the server a member.
+        used.discard("change-members")  # *Add a server* also makes the server a member.
     if "roles" in step.details.hidden:
         used.discard("type-request")  # Its field names the roles. Each server offers *Write*.
     return tuple(id_ for id_ in _TOOLS if id_ in named | used)

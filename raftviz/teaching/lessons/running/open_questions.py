@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.model.pointing import (
     without_answers,
 )
 from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.model.step_needs import solution_bookings
 from raftviz.teaching.lessons.running.deciding_event import stop_of
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
 
@@ -65,6 +66,7 @@ def staging_of(
         is_lesson=True,
         permissions=permissions,
         labels=progress.step.labels,
+        bookings=solution_bookings(progress.step),
         diagram=diagram,
         verdicts=tuple(
             VerdictMarks(

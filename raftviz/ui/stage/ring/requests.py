@@ -42,7 +42,7 @@ class RequestController(QObject):
         session, number = self._controller.session, self._sent + 1
         machine = session.history.settings.options.machine
         if machine == "seats":
-            return next_command(session.moment.state, machine)
+            return next_command(session.moment.state, machine, session.moment.staging.bookings)
         return generate_command(machine, "abc"[number % 3], number, -1)
 
     def write(self) -> None:

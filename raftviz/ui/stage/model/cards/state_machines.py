@@ -62,7 +62,8 @@ class IncomingSnapshot(msgspec.Struct, frozen=True, gc=False):
 def is_machine_topic(state: StageState) -> bool:
     """Return whether the values matter: for the harm, for a lesson's step, or for reads that avoid the log."""
     secrecy = state.moment.secrecy
-    if state.harm.values or (secrecy.features("values") and secrecy.shows("values")):
+    is_harmed = state.harm.values and "values" not in secrecy.withheld_by_step
+    if is_harmed or (secrecy.features("values") and secrecy.shows("values")):
         return True
     has_reads = state.backdrop.around.cluster.options.reads != "log"
     return has_reads and secrecy.shows_read_values

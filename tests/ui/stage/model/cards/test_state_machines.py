@@ -11,9 +11,23 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.worlds import do
 from tests.ui.stage.descriptions import row_words
+from tests.ui.stage.diagram.sheets import after_script
 from tests.ui.stage.model.cards.clusters import cluster, played, repeated, table
 from tests.ui.stage.random_runs import every_moment
 from tests.ui.worlds import now, step_until
+
+SEAT_SOLD_TWICE = """\
+raft 1
+cluster 3 seed=1 machine=seats no_op=off
+variant no_log_check
+whiteboard on
+elect S1 with S2 S3
+request "book Ann" to S1 from C1
+copy S1 -> S2
+elect S3 with S2
+request "book Bob" to S3 from C2
+copy S3 -> S2
+"""
 
 
 def values(row):
@@ -131,3 +145,13 @@ def test_a_new_session_shows_its_registration_instead_of_a_result():
     step_until(world, lambda it: it.hosts[1].server.replica.sessions)
     secrecy = attrs.evolve(NO_SECRETS, details=USUAL_DETAILS | {"sessions"})
     assert table(world, secrecy).rows[0].sessions.rows[0].result == "registered"
+
+
+@pytest.mark.parametrize(
+    ("hidden_by_step", "title"), [(frozenset(), "seats sold"), (frozenset({"values"}), "")]
+)
+def test_a_harm_brings_the_values_unless_the_step_hides_them(hidden_by_step, title):
+    session = after_script(SEAT_SOLD_TWICE)
+    secrecy = Secrecy(details=USUAL_DETAILS - {"values"}, withheld_by_step=hidden_by_step)
+    state = stage_state(attrs.evolve(session.moment, secrecy=secrecy), session.violations)
+    assert logs_table(state).machine_title == title
