@@ -126,12 +126,20 @@ def test_a_correct_fix_passes_the_check():
         ("vote_never_reset", "wins: votes > servers / 2", "has no stored run"),
         ("  copy S1 -> S2\n", "", "this idea doesn't fail"),
         ("check: violated(election_safety)", "check: any_leader", "ends the same way under Raft"),
-        ("leader.\nviolated(election_safety)", "leader.\nS5.term == 1", "still works under Raft"),
         ("failed:", "attack: vote\nfailed:", "must be the ID of an earlier step with a task"),
     ],
 )
 def test_the_check_says_what_is_wrong(old, new, message):
     assert message in faults(BODY.replace(old, new))
+
+
+def test_a_harmless_solution_that_works_under_raft_is_no_attack():
+    body = BODY.replace("leader.\nviolated(election_safety)", "leader.\nS5.term == 1")
+    assert "still works under Raft" in faults(body.replace("S5 with S3 S4", "S5 with S4"))
+
+
+def test_an_attack_fails_if_it_reaches_its_goal_without_its_harm():
+    assert faults(BODY.replace("leader.\nviolated(election_safety)", "leader.\nS5.term == 1")) == ""
 
 
 def test_an_attack_needs_a_bug():

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.compat.archived_lessons import archived_text, editions_since
 from raftviz.core.sim.actions.clients import Request, with_own_client
 from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -51,7 +52,7 @@ def test_a_client_is_neutral_before_a_later_step_reuses_it():
 @pytest.mark.parametrize(("removed", "client"), [("^$", 7), (r" from C\d", 1)])
 @pytest.mark.usefixtures("shipped")
 def test_a_copy_in_homework_reserves_clients_only_in_the_shipped_edition(removed, client, tmp_path):
-    text = (LESSONS / "06-replicating-a-command.md").read_text(encoding="utf-8")
+    text = archived_text(editions_since(14)[-1], "replicating-a-command")
     (copy := tmp_path / "copy.md").write_text(re.sub(removed, "", text), encoding="utf-8")
     assert client_of_booking(LessonRun(read_file(copy))) == client
 

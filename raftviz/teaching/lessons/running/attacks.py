@@ -2,6 +2,7 @@
 
 import attrs
 
+from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.history import Moment
 from raftviz.system.input_errors import ScriptError
@@ -22,6 +23,11 @@ class Attack:
     end: Moment
     goal: Condition
     is_own: bool
+
+    @property
+    def violations(self) -> list[Violation]:
+        """The harmful violations at the end."""
+        return [*harmful(self.run.session.checker.violations_at(self.end.branch, self.end.count))]
 
 
 def attack_for(run: LessonRun, fix: Fix) -> Attack:

@@ -99,6 +99,9 @@ def _harm(run: PlayedAttack, attack: Attack) -> str:
     end = run.end
     if harm := visible_harm(end, run.violations):
         return f"{capitalized(harm.clause)}."
+    if attack.violations and not run.violations:
+        # Some goals are harmless under a good rule, such as overwriting an uncommitted entry.
+        return ""
     # Some goals need no visible harm, for example a leader that's missing a committed entry.
     scene = StateCursor(end.history, end.branch, end.count, run.stops[0].count, run.checker)
     return GOAL_REACHED if attack.goal.holds(scene) else ""

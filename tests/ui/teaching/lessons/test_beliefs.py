@@ -14,7 +14,7 @@ from raftviz.raft.variants import PROGRESS, VARIANTS
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
-from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard
+from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard, rule_widgets
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
 from tests.teaching.lessons.sample_ideas import CURE, WINNERS
@@ -245,3 +245,15 @@ def test_a_task_that_breaks_raft_names_the_rule_unless_the_bug_is_hidden(
     person.wait(10, frames=100)
     assert person.window.lessons.run.current.is_done
     assert (panel(person).findChild(MissingRule) is not None) == is_named
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("shipped")
+@pytest.mark.parametrize(("step", "is_named"), [("an-entry", False), ("the-commit-index", True)])
+def test_no_rule_is_named_before_a_fix_asks_for_it(
+    person: Person, step: str, is_named: bool
+) -> None:
+    lessons = person.window.lessons
+    assert lessons.open("replicating-a-command")
+    lessons.steps.go(lessons.run.lesson.ids.step_index(step))
+    assert bool(rule_widgets("commits: copies >= 1", lessons.run, lessons)) == is_named

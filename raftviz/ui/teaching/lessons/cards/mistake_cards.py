@@ -21,8 +21,10 @@ PLAY_AGAIN = "Play my answer again"
 
 
 def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list[QWidget]:
-    """Return the rule that a change lacks, unless the lesson can still give points."""
+    """Return the rule that a change lacks, unless the lesson can still give points or will ask for it."""
     if lessons.is_homework or lessons.active.is_open_homework(run.lesson):
+        return []
+    if any(step.fix for step in run.lesson.steps[run.number + 1 :]):
         return []
     return missing_rule(change, run.session.moment, lessons.side_trips.show_rule)
 
