@@ -15,7 +15,7 @@ def open_form(widget: QWidget) -> AnswerForm:
 
 
 def pass_story(lessons) -> None:
-    """If a wrong decision plays, skip its story and its endings. A second try can follow."""
+    """If a wrong answer plays, skip its story. Another try can follow."""
     while lessons.side_trips.decided:
         lessons.steps.read_on()
 

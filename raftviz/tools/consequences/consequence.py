@@ -7,6 +7,7 @@ import attrs
 
 from raftviz.core.explain.findings.receipts import receipts_at, tickets_for_one_seat
 from raftviz.core.properties.checker import Checker
+from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.decisions import answering
 from raftviz.core.sim.actions.moves import Whiteboard, whiteboard_obstacle
@@ -84,6 +85,8 @@ class Consequence:
     kind: Kind
     yours: Continuation
     rafts: Continuation
+    outcome: str = ""
+    """For a harm or a delay, the main sentence of the ending of ``yours``."""
 
 
 _Search = Generator[None, None, Consequence | None]
@@ -192,16 +195,22 @@ class _Teller:
         if rafts.harm is not None:
             return None
         yours, kept = result_text.of_harm(harmed.harm, self._decision, harmed.world, rafts.world)
+        outcome = yours
         if is_double_sale:
             if tickets_for_one_seat(receipts_at(rafts.world.moment)):
                 return None
-            yours, kept = result_text.of_double_sale(harmed.harm, harmed.world, yours)
+            outcome = result_text.of_double_sale(harmed.world)
+            if harmed.harm.property is ELECTION_SAFETY:
+                yours, kept = f"{yours} {outcome}", ""  # The passengers' fates follow.
+            else:
+                yours, kept = outcome, "No seat is sold twice."
         if self._decision.name in (LEAD, STEP_DOWN):
             decided = self.after(self._decision.right).world
             kept += result_text.of_later_role(self._decision.server.id, decided, rafts.world)
         lost = None if is_double_sale else result_text.lost_entry(harmed.harm, harmed.world)
         told = passenger_of(lost.text) if lost else ""
-        return self._consequence("harm", harmed, rafts, (yours, kept), told)
+        found = self._consequence("harm", harmed, rafts, (yours, kept), told)
+        return attrs.evolve(found, outcome=outcome)
 
     def of_no_effect(self, decided: Future, by_raft: Future, yours: str, rafts: str) -> Consequence:
         decided.settle()
@@ -210,7 +219,7 @@ class _Teller:
 
     def of_delay(self, delay: GoalDelay, risk: str) -> Consequence:
         yours, rafts = result_text.of_delay(delay, self._start.world, self._decision.untaught)
-        endings = f"{yours} {risk}".strip(), rafts
+        endings = " ".join((*yours, risk)).strip(), rafts
         found = self._consequence("delay", delay.yours, delay.rafts, endings, delay.goal.passenger)
         late, soon = result_text.delay_labels(delay, self._start.world)
         decided = len(self._start.world.branch) + 1
@@ -224,6 +233,7 @@ class _Teller:
             found.kind,
             found.yours if delay.is_missed else awaiting(found.yours, world, world.time_us, late),
             awaiting(found.rafts, delay.rafts.world, delay.reached_us, soon),
+            yours[0],
         )
 
     def _consequence(

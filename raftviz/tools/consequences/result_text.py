@@ -90,13 +90,10 @@ def of_risk(decision: OpenDecision, answer: int) -> str:
     return NO_HARM_FOUND
 
 
-def of_double_sale(harm: Violation, yours: World, cause: str) -> tuple[str, str]:
-    """Return the lines about two tickets for one seat. A line about two leaders in a term stays as the ``cause``."""
+def of_double_sale(yours: World) -> str:
+    """Return the line about two tickets for one seat."""
     first, second = tickets_for_one_seat(receipts_at(yours.moment))
-    twice = f"{first.passenger} and {second.passenger} both get {first.result}."
-    if harm.property is ELECTION_SAFETY:
-        return f"{cause} {twice}", ""  # The sentences about the passengers are enough.
-    return twice, "No seat is sold twice."
+    return f"{first.passenger} and {second.passenger} both get {first.result}."
 
 
 def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]:
@@ -162,8 +159,10 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
     return is_newest and all(other.command != entry.command for other in entries)
 
 
-def of_delay(delay: GoalDelay, start: World, untaught: Ideas = frozenset()) -> tuple[str, str]:
-    """Return the lines about a delay. They name no time of the whiteboard, where times only order events."""
+def of_delay(
+    delay: GoalDelay, start: World, untaught: Ideas = frozenset()
+) -> tuple[list[str], str]:
+    """Return the sentences about a delay, and Raft's line. On the whiteboard, they name no time."""
     soon_us = delay.reached_us - start.time_us
     when = "soon after you decide" if soon_us else "right away"
     if soon_us and not start.network.is_whiteboard:
@@ -183,7 +182,7 @@ def delay_labels(delay: GoalDelay, start: World) -> tuple[str, str]:
     return counted(delay.messages, "more message") if delay.messages else "disk write", rafts
 
 
-def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> str:
+def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> list[str]:
     goal, world = delay.goal, delay.yours.world
     waiting = still_waiting(world.moment, delay.rafts.world.moment)
     booked = (for_display(passenger_of(operation.command.text)) for operation in waiting)
@@ -198,14 +197,14 @@ def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> str:
             else f"is still waiting for {ticket_words(passengers[0])}"
         )
         unserved = f"{listed(passengers)} {wait}."
-        return unserved if goal.passenger else f"{line} {unserved}"
+        return [unserved] if goal.passenger else [line, unserved]
     entry, committed = goal.own_entry, world.branch.committed(len(world.branch))
     if entry is not None and committed.event_of(entry.index, entry.term) is not None:
-        return f"{line} {_LEFT_BEHIND if 'commits' in untaught else WITHOUT_YOU}"
-    return line
+        return [line, _LEFT_BEHIND if "commits" in untaught else WITHOUT_YOU]
+    return [line]
 
 
-def _of_recovery(delay: GoalDelay, start: World) -> str:
+def _of_recovery(delay: GoalDelay, start: World) -> list[str]:
     missed = f"{capitalized(delay.goal.who)} {delay.goal.missed}"
     if delay.waited_us:
         # The times count from the decision. With the clock, a client has already waited before it.
@@ -214,8 +213,8 @@ def _of_recovery(delay: GoalDelay, start: World) -> str:
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:
-        return f"{missed} until an unnecessary disk write finishes."
-    return f"{missed} {cost}. {RECOVERS}"
+        return [f"{missed} until an unnecessary disk write finishes."]
+    return [f"{missed} {cost}.", RECOVERS]
 
 
 def _duration(duration_us: int) -> str:

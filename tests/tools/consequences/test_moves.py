@@ -97,7 +97,7 @@ def test_after_a_win_the_cluster_is_not_said_to_still_have_no_leader():
     future.begin(acts.Crash(1))
     goal = ClusterGoal("the cluster", "has a leader", "has no leader", bool, is_leader=True)
     ending, _ = of_delay(GoalDelay(goal, future, future, 0, is_missed=True), start.world)
-    assert ending == "In the end, the cluster has no leader."
+    assert ending == ["In the end, the cluster has no leader."]
 
 
 def test_a_voter_that_keeps_refusing_blocks_the_only_possible_winner():

@@ -3,12 +3,14 @@
 import pytest
 
 from raftviz.core.sim.decisions.decision import NO, YES
+from raftviz.tools.consequences.cause_text import cause_text
 from tests.tools.consequences.campaign import (
     free_decision,
     further_free_decision,
     further_round_decision,
     judged,
     round_decision,
+    wrong_answers,
 )
 from tests.tools.consequences.decisions import HEAD, consequence
 
@@ -29,6 +31,15 @@ def test_each_sentence_about_a_wrong_answer_is_true(make_decision, seed) -> None
 @pytest.mark.parametrize("make_decision", [further_round_decision, further_free_decision])
 def test_each_sentence_beyond_figure_2_is_true(make_decision, seed) -> None:
     assert [sentence for sentence, is_true in judged(make_decision, seed) if not is_true] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("make_decision", [round_decision, further_round_decision])
+def test_each_wrong_answer_has_a_cause_without_rafts_answer(make_decision) -> None:
+    for seed in range(40):
+        _, decision = make_decision(seed)
+        for answer in wrong_answers(decision):
+            assert str(decision.deed(decision.right)) not in cause_text(decision, answer)
 
 
 def test_two_no_ops_differ_by_their_terms() -> None:

@@ -13,7 +13,7 @@ from raftviz.ui.panels.rules.story import StoryView
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
 from raftviz.ui.stories.story import StoryStops
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule, of_decision
-from raftviz.ui.teaching.decisions.played_idea import refutation
+from raftviz.ui.teaching.decisions.played_idea import refuting_story
 from tests.teaching.lessons.sample_ideas import CURE, IDEA, WINNERS
 from tests.teaching.lessons.sample_lessons import start_lesson
 from tests.tools.consequences.campaign import session_after
@@ -62,12 +62,12 @@ def test_the_moves_before_the_first_played_one_are_the_past():
 )
 def test_only_an_idea_that_changes_a_rule_stands_beside_raft(lesson, answer, runs):
     run = start_lesson(lesson)
-    assert len(refutation(run.questions.answer(answer), run).endings) == runs
+    assert len(refuting_story(run.questions.answer(answer), run).endings) == runs
 
 
 def test_rafts_run_corrects_the_wrong_decision_of_an_idea():
     run = start_lesson(CURE.replace(IDEA, NO_COMMIT))
-    endings = refutation(run.questions.answer(1), run).endings
+    endings = refuting_story(run.questions.answer(1), run).endings
     wrong, right = (it.scope.end.state.hosts[1].server.commit_index for it in endings)
     assert wrong < right
 

@@ -31,3 +31,5 @@ class WrongIdea(Block):
     check: Condition
     settings: Settings | None = None
     bookmark: str = ""
+    cause: str = ""
+    """Why the ending has happened, if the last scene's sentence doesn't say it."""

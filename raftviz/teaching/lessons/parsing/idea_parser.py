@@ -19,7 +19,9 @@ from raftviz.teaching.lessons.parsing.drawn_bug import without_name
 
 MOST_SCENES = 8
 
-_KEYS = ("from", "ending", "check")
+ON_OTHER_CLUSTER = "Let's try this answer on a different cluster."
+
+_KEYS = ("from", "ending", "cause", "check")
 _SETTING = re.compile(r"\w+\s*[:：]")
 
 
@@ -80,13 +82,14 @@ def read_idea(directive: Directive, lesson: ScenarioDraft) -> WrongIdea:
     opening = "Let's go back and try this answer." if bookmark else "Let's try this answer."
     return WrongIdea(
         directive.line,
-        "Let's try this answer on a different cluster." if is_new else opening,
+        ON_OTHER_CLUSTER if is_new else opening,
         preparation,
         scenes,
         unescaped(settings["ending"][0]),
         parse_condition(check, servers, directive.line_at(at), 1),
         draft.settings if is_new else None,
         bookmark,
+        unescaped(settings.get("cause", ("", 0))[0]),
     )
 
 

@@ -1,5 +1,7 @@
 """Store the answers to the questions of a step, and show each correct answer when it is certain."""
 
+from collections.abc import Callable
+
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.syntax_tree import NumberedStatement
 from raftviz.core.session.session import Session
@@ -29,6 +31,7 @@ class QuestionRunner:
         *,
         by_lesson: bool = False,
         may_retry: bool = False,
+        has_story: Callable[[Answer], bool] = lambda _: False,
     ) -> Answer | None:
         """Store the student's answer, and find the correct answer.
 
@@ -41,7 +44,8 @@ class QuestionRunner:
 
         After a decision, the message arrives at once, and its receiver does what Raft does.
 
-        With ``may_retry``, a question that allows it stays open after a wrong answer, and the result is None.
+        With ``may_retry``, the question stays open after a wrong answer that ``has_story``, or if its author
+        allows it. The result is then None.
         """
         step, session = self._progress.current, self._session
         question = step.question
@@ -60,7 +64,8 @@ class QuestionRunner:
         correct, asked_at = made.correct, session.cursor
         self._guard.check_answer(self._progress.number, step, made)
         is_mistake = made.is_own and not made.is_right and made.departure is None
-        if may_retry and step.allows_retry(question) and is_mistake and correct.value is not None:
+        may_retry = may_retry and is_mistake and correct.value is not None
+        if may_retry and (question.allows_retry or has_story(made)):
             self.add_wrong_try(step.answers.pop(step.block_index))
             return None
         if step.case and (solution := step.case.solution):

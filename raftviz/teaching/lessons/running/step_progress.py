@@ -295,25 +295,18 @@ class StepProgress:
         is_in_run = shared_events(self.position, shown.branch) >= shown.count
         return self.case.move_at(shown.count) if self.case and is_in_run else None
 
-    def tried(self, question: Question) -> list[float]:
+    def tries(self, question: Question) -> list[Answer]:
         """Return the wrong answers after which this question stayed open, in order."""
-        return [
-            wrong_try.answer.value
-            for wrong_try in self.wrong_tries
-            if wrong_try.answer.question.id == question.id
-        ]
+        answers = (wrong_try.answer for wrong_try in self.wrong_tries)
+        return [answer for answer in answers if answer.question.id == question.id]
 
-    def allows_retry(self, question: Question) -> bool:
-        """Return whether a question stays open after a wrong answer. A decision does so once, if a choice remains."""
-        if isinstance(question, DecisionQuestion) and question.decision:
-            remaining = len(question.decision.answers) - 1
-            return remaining > 1 and not self.tried(question)
-        return question.allows_retry
+    def tried(self, question: Question) -> list[float]:
+        """Return the values of the ``tries``."""
+        return [answer.value for answer in self.tries(question)]
 
     def first_try(self, question: Question) -> Answer | None:
-        """Return the first wrong answer after which this question stayed open, or None."""
-        answers = (wrong_try.answer for wrong_try in self.wrong_tries)
-        return next((answer for answer in answers if answer.question.id == question.id), None)
+        """Return the first of the ``tries``, or None."""
+        return next(iter(self.tries(question)), None)
 
     def is_revealed(self, at: int) -> bool:
         """Return whether the student sees the correct answer to the question with the index ``at``."""

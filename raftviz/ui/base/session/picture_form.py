@@ -113,12 +113,11 @@ class PictureForm(AnswerForm):
             set_style_property(self.none_button, "candidate", "true")
 
     def rule_out(self, answer: float) -> None:
-        """Mark an answer as tried, so that it cannot be given again."""
-        self._question = attrs.evolve(self._question, tried=self.answers.objects(answer))
-        if self.none_button and answer == self.answers.none:
-            self.none_button.setEnabled(False)
-            self.none_button.setAccessibleName(f"{self.none_button.text()}, wrong")
-            self.none_button.setText(f"✗ {self.none_button.text()}")
+        """Mark an answer as tried. If several objects make up an answer, each stays available."""
+        super().rule_out(answer)
+        if not self.answers.several:
+            tried = self._question.tried | self.answers.objects(answer)
+            self._question = attrs.evolve(self._question, tried=tried)
         self._show_selected()
 
     def _toggle(self, picked: Picked) -> None:

@@ -91,6 +91,11 @@ class AnswerForm(QWidget):
         self._selected.value = value
         self._show_selected()
 
+    def rule_out(self, answer: float) -> None:
+        """Mark an answer as tried, so that it cannot be given again."""
+        if self.none_button and answer == self._none:
+            _cross_out(self.none_button)
+
     def hide_button_until_selected(self) -> None:
         """Leave out the button while nothing is selected, for a class that votes by hand."""
         self._is_quiet = True
@@ -114,6 +119,12 @@ class AnswerForm(QWidget):
         if (value := self.value) is not None:
             self._selected.value = None  # The question can stay open for another try.
             self._on_answer(value)
+
+
+def _cross_out(button: WrappingButton) -> None:
+    button.setEnabled(False)
+    button.setAccessibleName(f"{button.text()}, wrong")
+    button.setText(f"✗ {button.text()}")
 
 
 def choice_button(text: str, *, is_code: bool = False) -> WrappingButton:
@@ -149,6 +160,12 @@ class ListForm(AnswerForm):
             button.setCheckable(True)
             button.clicked.connect(partial(self._choose, value))
         self._arrange(*self.buttons.values())
+
+    def rule_out(self, answer: float) -> None:
+        """Mark an answer as tried. If several rows make up an answer, each stays available."""
+        super().rule_out(answer)
+        if not self._is_sum:
+            _cross_out(self.buttons[answer])
 
     def _choose(self, value: float) -> None:
         ticked = (own for own, button in self.buttons.items() if button.isChecked())

@@ -97,14 +97,15 @@ class WindowStudent:
             yield name
             if player := self._lessons.side_trips.player:
                 yield from (f"{name}-{part}" for part in self._watching(player))
-                self._lessons.side_trips.close()
+                self._lessons.side_trips.continue_story()
                 if waiting := self._run.current.hidden_answer:
-                    self._lessons.steps.play_on()
                     self._wait(waiting.question.within_us)
                 yield f"{name}-return"
-                if self._run.current.block_index == detour.block and self._run.shown_decision:
-                    self._lessons.steps.answer(self._run.shown_decision.right)
-                    self._wait()
+                if self._run.current.block_index == detour.block and (
+                    question := self._run.current.question
+                ):
+                    self._lessons.steps.answer(self._right_answer(question))
+                    self._wait(question.within_us)
                     yield f"{name}-second-try"
             return
 
@@ -209,7 +210,7 @@ class WindowStudent:
         if self._lessons.steps.read_on():
             yield f"{name}-asked"
         run.reveals.leave()
-        right = run.questions.correct_answer(question).value or 0.0
+        right = self._right_answer(question)
         answer, outcome = right, f"{name}-right"
         if detour is None:
             self._detours += (
@@ -227,6 +228,9 @@ class WindowStudent:
             raise ScriptError("this question can't be answered in the app", question.line)
         yield outcome
 
+    def _right_answer(self, question: Question) -> float:
+        return self._run.questions.correct_answer(question).value or 0.0
+
     def _wrong_answers(self, question: Question, right: float) -> list[float]:
         choices = sorted(question.choices(self._run.lesson.servers)) or [right + 1]
         if isinstance(question, CaseQuestion):  # One wrong rule for each move stands for all.
@@ -235,13 +239,13 @@ class WindowStudent:
         return [answer for answer in choices if not question.accepts(answer, right)]
 
     def _watching(self, player: StoryPlayer) -> Iterator[str]:
-        """Watch the scenes after the student's wrong decision, and then both endings."""
+        """Watch the scenes after the student's wrong answer up to the harm, and then open its diagram."""
         assert player.story is not None
         player.show()
         for number in range(player.story.moves):
             self._controller.travel(partial(player.story.run.finish, number))
             yield f"scene-{number + 1}"
-        if not player.is_finished:
+        if player.story.endings:
             player.show(at_end=True)
             yield "endings"
 

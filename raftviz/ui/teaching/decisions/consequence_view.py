@@ -85,8 +85,7 @@ class GrowingStory(QWidget):
 class ConsequenceView(QWidget):
     """Shows the state of a story player, which can outlive this widget.
 
-    The ``verdict`` appears with the outcome. The widgets of the ``conclusion`` appear when the story is
-    finished, and then the button calls ``go_on``.
+    The widgets of the ``conclusion`` appear when the story is finished, and then the button calls ``go_on``.
     """
 
     def __init__(
@@ -95,13 +94,11 @@ class ConsequenceView(QWidget):
         go_on: Callable[[], object],
         *conclusion: QWidget,
         go_on_text: str = "Continue",
-        verdict: QWidget | None = None,
         tells_moves: bool = True,
     ) -> None:
         super().__init__()
         self._player, self._go_on, self._conclusion = player, go_on, conclusion
-        self._go_on_text = go_on_text
-        self._verdicts, self._tells_moves = [verdict] if verdict else [], tells_moves
+        self._go_on_text, self._tells_moves = go_on_text, tells_moves
         self.story = GrowingStory()
         self.main = WrappingButton("")
         self.main.clicked.connect(self._press)
@@ -117,7 +114,7 @@ class ConsequenceView(QWidget):
         self._refresh()
 
     def _parts(self) -> list[QWidget]:
-        return [self.story, *self._verdicts, *self._conclusion, self.main]
+        return [self.story, *self._conclusion, self.main]
 
     @property
     def _is_over(self) -> bool:
@@ -154,8 +151,6 @@ class ConsequenceView(QWidget):
         is_playing = player.has_begun and not (self._is_over or player.is_at_turn)
         set_style_property(self.main, "primary", not is_playing)
         self._tell(found)
-        for widget in self._verdicts:
-            widget.setVisible(found is not None and player.told_moves == found.moves)
         for widget in self._conclusion:
             widget.setVisible(self._is_over)
         if (text, player.told_moves) != self._shown:

@@ -4,7 +4,6 @@ import copy
 
 import attrs
 
-from raftviz.core.explain.decisions.decision_text import answer_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
@@ -12,12 +11,13 @@ from raftviz.teaching.lessons.running.open_questions import secrecy_after
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.rounds.other_answer import other_answer
+from raftviz.tools.consequences.cause_text import cause_text
 from raftviz.tools.consequences.consequence import Continuation, find_consequence
 from raftviz.tools.consequences.future import Scene
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.session import ContinuationSession
-from raftviz.ui.stories.story import SideStory
+from raftviz.ui.stories.story import SideStory, stopped_at_harm
 from raftviz.ui.teaching.decisions.played_consequence import UNCOVERED, of_decision
 
 
@@ -53,26 +53,26 @@ def _still_picture(home: Session, decision: OpenDecision, start: Cursor) -> Sess
     return ContinuationSession.of_continuation(home, start, paused, "", decision.server.id)
 
 
-def play_mistake_story(
-    player: StoryPlayer, run: LessonRun, mistake: Answer, *, is_corrected: bool
-) -> None:
-    """Play a wrong decision of a lesson up to its outcome.
-
-    If a second try has corrected the mistake, show both endings at once.
-    """
+def play_mistake_story(player: StoryPlayer, run: LessonRun, mistake: Answer) -> None:
+    """Play a wrong decision of a lesson up to its outcome."""
     assert mistake.decision is not None
-    is_open = run.current.question is mistake.question
-    home = _story_home(run, mistake, is_open=is_open)
+    home = story_home(run, mistake)
 
     def begin(_: SideStory) -> None:
         player.show_stop(0)
         player.play()
 
     player.put_on_stage(_still_picture(home, mistake.decision, mistake.asked_at))
-    player.find(_mistake_story(home, mistake, is_open=is_open, is_corrected=is_corrected), begin)
+    player.find(
+        _mistake_story(
+            home,
+            mistake,
+        ),
+        begin,
+    )
 
 
-def _story_home(run: LessonRun, mistake: Answer, *, is_open: bool) -> Session:
+def story_home(run: LessonRun, mistake: Answer) -> Session:
     """Return a copy of the lesson's session that has the secrets of the story.
 
     An open question hides what the story must show, such as commits. Only Raft's answer stays secret.
@@ -81,23 +81,24 @@ def _story_home(run: LessonRun, mistake: Answer, *, is_open: bool) -> Session:
     secrecy = secrecy_after(mistake, run.current, run.lesson.servers, home.spoilers.details)
     home.spoilers = attrs.evolve(home.spoilers, of_story=lambda: secrecy)
     home.history = copy.copy(home.history)
-    home.history.hides_right_answers = is_open
+    home.history.hides_right_answers = run.current.question is mistake.question
     return home
 
 
-def _mistake_story(
-    home: Session, mistake: Answer, *, is_open: bool, is_corrected: bool
-) -> StorySearch:
-    """While the question ``is_open`` for a second try, the story lacks Raft's ending."""
+def told_as_mistake(story: SideStory, home: Session) -> SideStory:
+    """Stop a story at its harm. While its ``story_home`` hides Raft's answer, it lacks Raft's ending."""
+    if story.endings and home.history.hides_right_answers:
+        story = attrs.evolve(story, endings=story.endings[:1])
+    return stopped_at_harm(story)
+
+
+def _mistake_story(home: Session, mistake: Answer) -> StorySearch:
     decision, start, answer = mistake.decision, mistake.asked_at, int(mistake.value)
     assert decision is not None
     found = yield from find_consequence(home.checker, start, decision, answer)
-    name = "your first answer" if is_corrected else "your answer"
-    story = of_decision(home, start, decision, found, name)
-    story.run.turning_stop = story.moves
-    opening = story.opening if story.has_premise else ""
-    if is_corrected:
-        opening = f"Your first answer was “{answer_text(decision, answer)}”. {opening}".strip()
-    if is_open:
-        story = attrs.evolve(story, endings=None, outcome=found.yours.ending)
-    return attrs.evolve(story, opening=opening, skips_moves=is_corrected)
+    story = attrs.evolve(
+        of_decision(home, start, decision, found),
+        outcome=found.outcome or found.yours.ending,
+        cause=cause_text(decision, answer) if found.outcome else "",
+    )
+    return told_as_mistake(story if story.has_premise else attrs.evolve(story, opening=""), home)

@@ -11,7 +11,8 @@ from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.core.sim.world import World
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
-from raftviz.teaching.lessons.running.answers import implied_beliefs
+from raftviz.teaching.lessons.parsing.idea_parser import ON_OTHER_CLUSTER
+from raftviz.teaching.lessons.running.answers import belief_text, implied_beliefs
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.misjudged_election import misjudged_election
 from raftviz.teaching.lessons.running.open_questions import secrecy_after
@@ -27,6 +28,7 @@ from raftviz.ui.stories.ending_diagrams import (
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession, side_checker
 from raftviz.ui.stories.story import RunEnding, SideStory
+from raftviz.ui.teaching.decisions.decision_stories import story_home, told_as_mistake
 from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 
 _OTHER_RESULT = "The same actions lead to a different result."
@@ -84,22 +86,42 @@ def _endings(
     return (RunEnding("In this run", still_table(run), idea.ending, tone, scope_of(run)),)
 
 
-def refutation(answer: Answer, run: LessonRun) -> SideStory | None:
-    """Return the story that plays before the explanation of a student's wrong answer, if it has one."""
+def refutation(answer: Answer, run: LessonRun) -> WrongIdea | str | None:
+    """Return the idea or the bug whose story refutes a student's wrong answer, if there is one."""
     if answer.is_right or answer.departure or answer.correct.value is None:
         return None
     if not answer.is_own or run.is_slide or run.lesson.is_test:
         return None
-    home, question = run.session, answer.question
-    known = secrecy_after(answer, run.current, run.lesson.servers, home.spoilers.details)
-    idea = written = question.idea(answer.value)
+    idea = answer.question.idea(answer.value)
     if idea is None and run.lesson.name != UNSTORED:  # A puzzle plays its own elections.
-        idea = misjudged_election(answer, home)
-    if idea and idea_error(idea, home, answer.asked_at) is None:
-        story = of_idea(home, answer.asked_at, idea, of_story(known), question.own_server)
-        return story if written else attrs.evolve(story, is_by_author=False)
-    for variant, sentence in implied_beliefs(answer).items():
-        if variant not in hidden_variants(run.lesson, run.steps):
-            story = of_changed_rule(variant, of_story(known))
-            return attrs.evolve(story, opening=f"{sentence} {story.opening}")
-    return None
+        idea = misjudged_election(answer, run.session)
+    if idea and idea_error(idea, run.session, answer.asked_at) is None:
+        return idea
+    secrets = hidden_variants(run.lesson, run.steps)
+    return next((variant for variant in implied_beliefs(answer) if variant not in secrets), None)
+
+
+def refuting_story(answer: Answer, run: LessonRun) -> SideStory | None:
+    """Return the story of an answer's ``refutation``, or None."""
+    if (found := refutation(answer, run)) is None:
+        return None
+    home, question = story_home(run, answer), answer.question
+    known = secrecy_after(answer, run.current, run.lesson.servers, home.spoilers.details)
+    if isinstance(found, WrongIdea):
+        story = attrs.evolve(
+            of_idea(home, answer.asked_at, found, of_story(known), question.own_server),
+            is_by_author=found is question.idea(answer.value),
+            has_premise=found.settings is not None,
+            cause=found.cause or found.scenes[-1].text,
+        )
+    else:
+        story = of_changed_rule(found, of_story(known))
+        assert story.endings is not None
+        story = attrs.evolve(
+            story,
+            opening=ON_OTHER_CLUSTER,
+            has_premise=True,
+            outcome=story.endings[0].text,
+            cause=f"In this cluster, {belief_text(found)}.",
+        )
+    return told_as_mistake(story, home)

@@ -23,8 +23,7 @@ from raftviz.ui.stories.story import RunEnding, SideStory
 from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP
 from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
 from raftviz.ui.teaching.decisions.played_consequence import of_decision
-from raftviz.ui.teaching.lessons.questions.decide_card import CONTINUE_WITH_RAFT
-from raftviz.ui.teaching.lessons.questions.idea_card import BACK_TO_LESSON
+from raftviz.ui.teaching.lessons.questions.mistake_card import BACK_TO_LESSON, CONTINUE_WITH_RAFT
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 
 _GOES_ON = "The run continues with Raft's answer."

@@ -55,6 +55,17 @@ def test_other_questions_take_one_answer() -> None:
     assert after(WRONG, text=STEP.replace("try_again: yes\n", "")).run.current.question is None
 
 
+def test_a_wrong_answer_with_a_story_stays_the_one_that_a_hand_in_replays() -> None:
+    student = after(text=STEP.replace("try_again: yes\n", ""))
+    for value in (WRONG, RIGHT):
+        student.run.questions.answer(value, may_retry=True, has_story=lambda _: True)
+        student.save()
+    of = student.run.lesson
+    evidence = Evidence(tuple(student.store.evidence.attempts(work_keys(of))))
+    (first,) = replay(evidence, lambda _: of).answers.values()
+    assert (first.value, student.run.current.answers[1].value) == (WRONG, RIGHT)
+
+
 def test_a_class_votes_once() -> None:
     run = after().run
     assert run.questions.answer(WRONG, Poll((0, 1, 0)), may_retry=True) is not None

@@ -1,5 +1,6 @@
 """A wrong decision plays before Raft's answer, and only the first answer counts."""
 
+import attrs
 import pytest
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QContextMenuEvent
@@ -12,15 +13,15 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, NO_ENTRY, YES
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.settings import Settings
+from raftviz.system.wide_text import SENTENCE_END
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.teaching.decisions import decision_stories
 from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
-from raftviz.ui.teaching.lessons.questions.decide_card import (
-    COMPARE_TRIES,
-    DECIDE_AGAIN,
-    WITHOUT_BAD_LUCK,
-)
+from raftviz.ui.teaching.lessons.questions.decide_card import WITHOUT_BAD_LUCK
+from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT, TRY_AGAIN
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
 from tests.tools.consequences.campaign import wrong_answers
@@ -101,10 +102,16 @@ def check_wrong_answer(person, answer, path):
         window.controller.state_changed.disconnect(note_picture)
     assert {*shows_raft} == {False}
     assert is_playing
-    assert view(person).story.sentences == [*filter(None, story.run.texts)]
-    assert verdict_title(question.decision, answer) in spoken(person)
+    assert story.outcome in spoken(person)
+    assert story.cause in spoken(person)
+    assert len(SENTENCE_END.split(story.outcome.rstrip("."))) == 1
+    assert question.decision.is_unsafe(answer) or (
+        verdict_title(question.decision, answer) in spoken(person)
+    )
     assert str(verdict_text(question.decision)) not in spoken(person)
-    assert story.has_bad_luck == (story.has_premise or "bad luck:" in spoken(person).lower())
+    assert view(person).main.text() == TRY_AGAIN
+    assert lessons.outline.places
+    assert story.has_bad_luck == (story.has_premise or "bad luck:" in str(story.run.texts).lower())
     assert window.close()
     stored = ProgressStore(path)
     assert stored.answers(run.lesson.ids)[question.id] is False
@@ -143,26 +150,68 @@ def test_a_wrong_answer_in_a_teachers_lesson_plays_first_and_is_kept(person, tmp
 
 @pytest.mark.long
 @pytest.mark.usefixtures("lessons")
-def test_each_sentence_waits_for_its_picture_and_stays(person):
+def test_the_column_has_one_sentence_at_a_time_and_no_diagram_opens(person):
     player = decide(person, YES)
     run = player.story.run
     while run.playback.playing:
-        person.wait(0.25, frames=1)
         shown = [text for at, text in enumerate(run.texts) if run.has_shown(at)]
-        assert view(person).story.sentences == shown
+        assert [text for text in run.texts if text in spoken(person)] == shown[-1:]
+        person.wait(0.25, frames=1)
     assert player.endings is None
-    player.show()
-    assert view(person).story.sentences == [*run.texts]
+    assert view(person).outcome.isVisible()
+    assert not any(text in spoken(person) for text in run.texts)
+
+
+@pytest.mark.usefixtures("lessons")
+def test_a_link_leads_to_the_diagram_and_back(person):
+    player = decide(person, YES)
+    player.go_to_harm()
+    view(person).link.click()
+    assert player.endings is not None
+    assert view(person).story.sentences == [*player.story.run.texts]
+    view(person).link.click()
+    assert player.endings is None
+    assert view(person).outcome.isVisible()
 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("lessons")
-def test_the_outcome_leaves_the_column_when_the_endings_say_it(person):
+def test_playing_again_from_the_diagram_stops_at_the_harm(person):
     player = decide(person, YES)
-    player.go_on()
-    assert view(person).story.outcome.text() == player.story.endings[0].text
-    player.go_on()
-    assert view(person).story.outcome.isHidden()
+    player.show(at_end=True)
+    person.window.controller.play()
+    person.wait(0.25, frames=2)
+    while person.session.playback.playing:
+        person.wait(0.25, frames=1)
+    assert player.endings is None
+
+
+def test_the_outline_ends_with_the_story(person, lessons):
+    decide(person, YES).go_to_harm()
+    assert lessons.outline.places
+    view(person).main.click()
+    assert lessons.outline.isHidden()
+
+
+def test_a_question_with_two_answers_is_asked_again(person, lessons):
+    decide(person, YES)
+    pass_story(lessons)
+    buttons = open_form(person.window).buttons
+    assert [answer for answer, button in buttons.items() if button.isEnabled()] == [NO]
+
+
+def test_an_answer_without_a_consequence_is_explained_instead_of_asked_again(
+    person, lessons, monkeypatch
+):
+    def find_nothing(*arguments):
+        return attrs.evolve((yield from find_consequence(*arguments)), kind="none", outcome="")
+
+    monkeypatch.setattr(decision_stories, "find_consequence", find_nothing)
+    decision = lessons.run.current.open_decision
+    decide(person, YES).go_to_harm()
+    assert view(person).main.text() == CONTINUE_WITH_RAFT
+    view(person).main.click()
+    assert str(verdict_text(decision)) in spoken(person)
 
 
 @pytest.mark.long
@@ -170,7 +219,7 @@ def test_a_careful_answer_is_not_red(person, lessons):
     lessons.steps.answer(NO)
     while lessons.steps.read_on():
         pass
-    decide(person, NO).go_on()
+    decide(person, NO).go_to_harm()
     assert "broken" not in {label.property("tone") for label in view(person).findChildren(QLabel)}
 
 
@@ -182,7 +231,7 @@ def test_nothing_names_rafts_answer_before_the_second_try(person, deletion):
     reasons = [reason_sentence(record.because[0]) for record in records if record.has(DECIDED)]
     assert reasons
     assert str(deletion.deed(deletion.right)) not in " ".join((*reasons, spoken(person)))
-    assert (player.endings, view(person).main.text()) == (None, DECIDE_AGAIN)
+    assert (len(player.story.endings), view(person).main.text()) == (1, TRY_AGAIN)
 
 
 @pytest.mark.long
@@ -197,19 +246,14 @@ def test_the_tried_entry_is_marked_and_the_arrow_keys_pass_it(person, lessons):
 
 
 @pytest.mark.long
-def test_after_a_wrong_second_try_come_both_endings_and_then_the_reason(person, lessons, deletion):
+def test_each_wrong_try_is_ruled_out_and_only_the_first_counts(person, lessons, deletion):
     question = lessons.run.current.question
-    decide(person, NO_ENTRY)
-    pass_story(lessons)
-    player = decide(person, 1)
-    for _ in range(2):
-        assert player.endings is None
-        view(person).main.click()
-    assert player.endings is not None
+    for answer in (NO_ENTRY, 1):
+        decide(person, answer)
+        pass_story(lessons)
+    assert not open_form(person.window).none_button.isEnabled()
+    assert "wrong" in person.window.stage.logs.answers.marks.values()
     assert str(verdict_text(deletion)) not in spoken(person)
-    view(person).main.click()
-    person.wait(5, frames=50)
-    assert str(verdict_text(deletion)) in spoken(person)
     assert first_value(lessons.progress.store, lessons.run.lesson, question) == NO_ENTRY
 
 
@@ -232,15 +276,14 @@ def test_a_right_second_try_finishes_the_step_and_keeps_the_mistake(person, less
 
 
 @pytest.mark.long
-def test_a_link_compares_both_tries_without_the_verdict_on_the_first(person, lessons, corrected):
+@pytest.mark.usefixtures("corrected")
+def test_a_link_plays_the_first_try_again_with_both_endings(person, lessons):
     assert view(person) is None
-    buttons = panel(person).findChildren(QAbstractButton)
-    next(button for button in buttons if button.text() == COMPARE_TRIES).click()
+    panel(person).findChild(QAbstractButton, "replay-mistake").click()
     trips = lessons.side_trips
     trips.player.finish_search()
-    assert trips.player.endings is not None
-    assert trips.wrong_value == NO_ENTRY
-    assert verdict_title(corrected.decision, NO_ENTRY) not in spoken(person)
+    assert trips.decided.value == NO_ENTRY
+    assert (trips.player.endings, len(trips.player.story.endings)) == (None, 2)
 
 
 @pytest.mark.long
@@ -275,14 +318,17 @@ def test_a_new_attempt_ends_the_story_and_keeps_the_mistake(person, lessons, com
 
 @pytest.mark.long
 @pytest.mark.usefixtures("shipped")
-def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(person, qtbot):
+def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(
+    person, qtbot, monkeypatch
+):
     window = person.window
+    monkeypatch.setattr(window.lessons.steps, "follows_page", lambda: True)
     assert window.lessons.open("what-must-be-on-disk")
     window.lessons.steps.begin_at(2)
     decide(person, NO)
     main = view(person).main
     qtbot.waitUntil(lambda: window.focusWidget() is main)
-    for _ in ("skip", "both endings", "continue"):
+    for _ in ("skip", "continue"):
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
     assert window.focusWidget() is panel(person).buttons.on
     assert WITHOUT_BAD_LUCK in spoken(person)

@@ -16,10 +16,10 @@ from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard, rule_widgets
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
-from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
+from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
 from tests.teaching.lessons.sample_ideas import CURE, WINNERS
 from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
-from tests.ui.answering import give_answer
+from tests.ui.answering import give_answer, pass_story
 from tests.ui.user import Person, SharedWindow
 
 QUESTION = """
@@ -69,8 +69,8 @@ def panel(person: Person) -> LessonPanel:
     return view
 
 
-def cards(person: Person) -> list[BeliefCard | IdeaCard]:
-    found = [*panel(person).findChildren(BeliefCard), *panel(person).findChildren(IdeaCard)]
+def cards(person: Person) -> list[BeliefCard | MistakeCard]:
+    found = [*panel(person).findChildren(BeliefCard), *panel(person).findChildren(MistakeCard)]
     return [card for card in found if card.isVisible()]
 
 
@@ -79,7 +79,7 @@ def test_a_wrong_answer_plays_its_run_at_once(person: Person, tmp_path: Path) ->
     choose(person, tmp_path / "a.md", QUESTION, "Yes")
     assert person.window.lessons.side_trips.is_away
     assert person.session.playback.playing
-    assert person.window.lessons.run.current.hidden_answer
+    assert person.window.lessons.run.current.question
 
 
 @pytest.mark.slow
@@ -121,10 +121,32 @@ def test_the_lesson_continues_after_the_run(person: Person, tmp_path: Path, qtbo
     person.press("Escape")
     qtbot.waitUntil(lambda: lessons.run is run)
     assert person.session is lesson_session
+    give_answer(person.window, "No")
     person.wait(1, frames=20)
     assert run.current.is_done
-    panel(person).findChild(QPushButton, "replay-idea").click()
-    assert lessons.side_trips.is_away
+    panel(person).findChild(QPushButton, "replay-mistake").click()
+    lessons.side_trips.continue_story()
+    assert cards(person)[0].findChild(MissingRule).isVisible()
+
+
+@pytest.mark.slow
+def test_an_answer_without_a_story_gets_no_second_try(person: Person, tmp_path: Path) -> None:
+    choose(person, tmp_path / "a.md", QUESTION, "Perhaps")
+    assert person.window.lessons.run.current.is_done
+
+
+@pytest.mark.slow
+def test_what_the_author_says_about_a_try_waits_for_the_right_answer(
+    person: Person, tmp_path: Path
+) -> None:
+    body = QUESTION.replace("no_log_check`", "no_log_check` `because: Voters say no.`")
+    choose(person, tmp_path / "a.md", body, "Yes")
+    pass_story(person.window.lessons)
+    person.wait(0.1)
+    assert "Voters say no." not in " ".join(panel(person).spoken_texts())
+    give_answer(person.window, "No")
+    person.wait(1, frames=20)
+    assert "Voters say no." in " ".join(panel(person).spoken_texts())
 
 
 @pytest.mark.slow
@@ -137,8 +159,8 @@ def test_the_run_plays_until_the_property_is_violated(
     while person.session.playback.playing:
         person.wait(0.25, frames=1)
     assert person.session.violations
-    assert person.window.lessons.side_trips.player.endings.yours.text == "Ann loses her seat."
-    assert cards(person)[0].findChild(MissingRule).isVisible()
+    assert cards(person)[0].view.outcome.text() == "Ann loses her seat."
+    assert cards(person)[0].findChild(MissingRule) is None
 
 
 @pytest.mark.slow
@@ -177,16 +199,17 @@ class TestWrongIdeas:
         assert lessons.side_trips.is_away
         assert [*lessons.progress.answers(lessons.run).values()] == [False]
 
-    def test_skipping_tells_the_whole_story(self, person, tmp_path) -> None:
-        choose(person, tmp_path / "a.md", CURE, "All servers")
-        cards(person)[0].view.main.click()
-        story = cards(person)[0].view.story
-        ending = person.window.lessons.side_trips.player.endings.yours
-        assert (len(story.sentences), ending.text) == (2, "The client waits.")
+    @pytest.mark.parametrize("cause", ["", "cause: One server is down.\n"])
+    def test_skipping_tells_the_outcome_and_its_cause(self, person, tmp_path, cause) -> None:
+        choose(person, tmp_path / "a.md", CURE.replace("ending:", f"{cause}ending:"), "All servers")
+        view = cards(person)[0].view
+        view.main.click()
+        last = person.session.texts[-1]
+        assert view.outcome.text() == "The client waits."
+        assert view.cause.text() == ("One server is down." if cause else last)
 
     def test_a_second_try_follows_the_story(self, person, tmp_path) -> None:
-        body = CURE.replace("- [x]", "try_again: yes\n- [x]")
-        choose(person, tmp_path / "a.md", body, "All servers")
+        choose(person, tmp_path / "a.md", CURE, "All servers")
         for _ in range(2):
             cards(person)[0].view.main.click()
         person.wait(0.1)

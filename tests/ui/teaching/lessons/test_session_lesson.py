@@ -10,7 +10,7 @@ from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
-from raftviz.ui.teaching.decisions.played_idea import refutation
+from raftviz.ui.teaching.decisions.played_idea import refuting_story
 
 pytestmark = [pytest.mark.usefixtures("qapp"), pytest.mark.slow]
 
@@ -24,7 +24,9 @@ def at_step(number):
 def test_only_servers_with_sessions_see_the_same_number_again(qtbot):
     run = at_step(3)
     qtbot.addWidget(view := DiagramSwitch(QWidget()))
-    view.show_scopes([it.titled_scope for it in refutation(run.questions.answer(1), run).endings])
+    view.show_scopes(
+        [it.titled_scope for it in refuting_story(run.questions.answer(1), run).endings]
+    )
     view.resize(1400, 900)
     view.show()
     texts = []

@@ -71,8 +71,10 @@ def test_a_sitting_repeats_a_mistake_and_ends_on_the_map(person: Person, qtbot: 
             open_round(person, qtbot, main_button(person))
         person.clock.now_s += 80
         assert not home.is_shown
-        decide(person, right=number > 0)
-        pass_story(person.window.lessons)
+        if not number:
+            decide(person, right=False)
+            pass_story(person.window.lessons)
+        decide(person, right=True)
     main_button(person).click()
     assert [review.topic for review in store.reviews.all()] == [
         "terms",
@@ -121,6 +123,8 @@ def test_after_a_wrong_answer_its_story_plays_before_the_message_arrives(
     decide(person, right=False)
     assert lessons.side_trips.is_away
     pass_story(lessons)
+    assert flight.id in person.state.flights
+    decide(person, right=True)
     assert flight.id not in person.state.flights
 
 

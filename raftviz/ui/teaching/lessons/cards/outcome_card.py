@@ -39,11 +39,12 @@ class OutcomeCard(ConsequenceView):
         self.cause = text_label(scale=PROSE_SCALE)
         self.link = link_button(SHOW_DIAGRAM, self._switch_picture)
         self.link.setProperty("inline", "true")
+        self._links = FlowRow(self.link)
         super().__init__(player, go_on, *conclusion, go_on_text=go_on_text)
 
     def _parts(self) -> list[QWidget]:
         texts = self.premise, self.sentence, self.outcome, self.cause
-        return [*texts, *super()._parts(), FlowRow(self.link)]
+        return [*texts, *super()._parts(), self._links]
 
     @property
     def _is_over(self) -> bool:
@@ -83,6 +84,6 @@ class OutcomeCard(ConsequenceView):
         self.outcome.setVisible(shows_harm)
         self.cause.setVisible(shows_harm and bool(self.cause.text()))
         self.link.setText(SHOW_PICTURE if shows_diagram else SHOW_DIAGRAM)
-        self.link.setVisible(self._is_over and bool(story and story.endings))
+        self._links.setVisible(self._is_over and bool(story and story.endings))
         is_harmed = story is not None and shows_harm and story.tone != "good"
         self._outline.keep(harm_pointers(story.run) if story and is_harmed else [])

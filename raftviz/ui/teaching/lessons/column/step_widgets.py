@@ -74,8 +74,8 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import tasks_note
 from raftviz.ui.teaching.lessons.polls.widgets import PollResult
 from raftviz.ui.teaching.lessons.questions.case_card import CaseCard
-from raftviz.ui.teaching.lessons.questions.decide_card import MistakeCard, decide_card
-from raftviz.ui.teaching.lessons.questions.idea_card import IdeaCard
+from raftviz.ui.teaching.lessons.questions.decide_card import decide_card
+from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
 from raftviz.ui.teaching.lessons.questions.question_card import (
     SEVERAL_HANDS,
     PredictCard,
@@ -192,8 +192,7 @@ class StepWidgets:
         """Return the folded lines, the unfolded texts and the open work. A side trip has only its answer."""
         step, folding, widgets = run.current, run.folding, list[QWidget]()
         if decided := self._lessons.side_trips.decided:
-            story_card = MistakeCard if decided.decision else IdeaCard
-            return [story_card(decided, run, self._lessons, self.theme)]
+            return [MistakeCard(decided, run, self._lessons, self.theme)]
         for at, answer in step.answers.items():
             if self._lessons.side_trips.is_about(answer):
                 return [*self._cards(step.step.blocks[at], at, run)]
@@ -362,7 +361,7 @@ class StepWidgets:
                 card = PredictCard(question, at, self._lessons, self._controller, self.theme)
                 yield card
                 if card.is_finished:
-                    yield from belief_cards(run.current.answers[at], run, self._lessons)
+                    yield from belief_cards(run.current.answers[at], run, self._lessons, self.theme)
 
     def for_closing(self, run: LessonRun) -> list[QWidget]:
         """Return the closing screen: the student's result, and the optional lessons and challenges that follow."""

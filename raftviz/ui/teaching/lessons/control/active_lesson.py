@@ -20,7 +20,6 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
-from raftviz.ui.teaching.lessons.control.homework_step import first_value
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.view_director import ViewDirector
 from raftviz.ui.teaching.write_raft.controller import LabController
@@ -99,18 +98,8 @@ class ActiveLesson(QObject):
             run = resumed_run(text.parse_with_pictures(), place)
         if run is None:
             return False
-        self._restore_first_try(run)
         self._show(run, text, is_resumed=place.has_work)
         return True
-
-    def _restore_first_try(self, run: "LessonRun") -> None:
-        """If a lesson resumes before the second try at a decision, mark the first answer again."""
-        question, decision = run.current.question, run.current.open_decision
-        if run.lesson.is_test or not (question and decision and run.current.allows_retry(question)):
-            return
-        value = first_value(self._progress.store, run.lesson, question)
-        if value is not None and value in decision.answers and not decision.is_right(int(value)):
-            run.questions.answer(value, may_retry=True)
 
     @property
     def notice(self) -> str:

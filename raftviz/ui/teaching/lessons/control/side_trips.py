@@ -29,6 +29,8 @@ class SideTrips(QObject):
 
     changed = Signal()
     """Emitted when a story is offered, begins or ends."""
+    passed_harmlessly = Signal(object)
+    """Emitted with a wrong answer whose story has shown neither a harm nor a delay, when the student leaves it."""
 
     def __init__(self, context: AppContext, active: ActiveLesson) -> None:
         super().__init__(active)
@@ -43,16 +45,17 @@ class SideTrips(QObject):
         self.is_away = False
         """Whether the stage shows the story."""
         self.decided: Answer | None = None
-        """The answer whose story plays before Raft's answer. Its question can still be open."""
-        self.refuted: Answer | None = None
-        """The last answer for which ``play_idea`` has found a story."""
-        self.wrong_value = 0
-        """The wrong decision that ``play_mistake`` shows. After a right second try, it is the first one."""
+        """The wrong answer whose story is on the stage. Its question can still be open."""
+        self.refuted: set[tuple[str, float]] = set()
+        """The question's id and the value of each answer that an idea or a bug has refuted."""
+        self.is_replay = False
+        """Whether the student plays this story again, after seeing Raft's answer."""
         self._unlucky: Answer | None = None
         context.controller.edited.connect(self._withdraw_offer)
         context.controller.state_changed.connect(self._follow_attempt)
         active.view.step_left.connect(self.close)
         active.closed.connect(self.close)
+        active.closed.connect(self.refuted.clear)
 
     def player_of(self, answer: "Answer", belief: str = "") -> "StoryPlayer | None":
         """Return the story player if it belongs to this answer, and to this bug that the answer implies."""
@@ -65,20 +68,25 @@ class SideTrips(QObject):
     def _belongs_to(self, answer: "Answer") -> bool:
         return self._answer is not None and self._answer.question is answer.question
 
-    def play_mistake(self, answer: "Answer") -> None:
-        """Play a wrong decision. For a right second try, show the endings of the first one."""
+    def play_mistake(self, mistake: "Answer", *, is_replay: bool = False) -> bool:
+        """Play what a wrong answer causes. Return whether it has a story."""
+        self.is_replay = is_replay
+        if mistake.decision is None:
+            return self._play_idea(mistake)
+        self._play_decision(mistake)
+        return True
+
+    def _play_decision(self, answer: "Answer") -> None:
         from raftviz.ui.stories.player import StoryPlayer
         from raftviz.ui.teaching.decisions.decision_stories import play_mistake_story
 
         run, controller = self._active.run, self._context.controller
         assert run is not None
-        mistake = run.current.first_try(answer.question) if answer.is_right else answer
-        assert mistake is not None
         self.close()
         controller.ask_on_picture(None)
         player = StoryPlayer(self._context, self, "Back to the lesson")
-        play_mistake_story(player, run, mistake, is_corrected=answer.is_right)
-        self.decided, self.wrong_value = answer, int(mistake.value)
+        play_mistake_story(player, run, answer)
+        self.decided = answer
         self._begin(player, answer, "")
         # The update stores the answer before the first frame, but it also pauses the story.
         is_playing = player.has_begun
@@ -86,20 +94,20 @@ class SideTrips(QObject):
         if is_playing:
             player.play()
 
-    def play_idea(self, answer: "Answer") -> bool:
-        """Play the story that refutes an answer which is no decision. Return whether it has one."""
+    def _play_idea(self, answer: "Answer") -> bool:
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.decisions.played_idea import refutation
+        from raftviz.ui.teaching.decisions.played_idea import refuting_story
 
         run = self._active.run
-        if run is None or (story := refutation(answer, run)) is None:
+        if run is None or (story := refuting_story(answer, run)) is None:
             return False
         self.close()
         self._context.controller.ask_on_picture(None)
         player = StoryPlayer(self._context, self, "Back to the lesson")
         player.load(story)
         player.show()
-        self.decided = self.refuted = answer
+        self.decided = answer
+        self.refuted.add((answer.question.id, answer.value))
         self._begin(player, answer, "")
         self._active.update()
         player.play()
@@ -108,8 +116,11 @@ class SideTrips(QObject):
     def _return_to_lesson(self) -> None:
         """End the story. If the right answer has waited for it, play this answer."""
         run, controller, decided = self._active.run, self._context.controller, self.decided
+        is_harmless = bool(self.player and self.player.story and not self.player.story.cause)
         self.close()
-        if decided and run and run.session is controller.session and run.current.hidden_answer:
+        if decided and run and is_harmless and run.current.question is decided.question:
+            self.passed_harmlessly.emit(decided)
+        elif decided and run and run.session is controller.session and run.current.hidden_answer:
             controller.play()
 
     def had_bad_luck(self, answer: "Answer") -> bool:
@@ -132,22 +143,23 @@ class SideTrips(QObject):
             self.close()
 
     def show(self, answer: "Answer") -> None:
-        """Show what a wrong decision causes, or would have caused.
+        """Show what a wrong answer causes, or would have caused.
 
         Afterwards, the stage shows the arrival with Raft's answer.
         """
         from raftviz.ui.teaching.decisions.decision_stories import show_story
 
         run = self._active.run
-        if run is None or answer.decision is None:
+        if run is None:
             return
         self.close()
         if not run.passages.opened:
             run.reveals.show_stop(answer)
-        has_erred = not answer.is_right or run.current.first_try(answer.question)
-        if has_erred and not (run.lesson.is_test or run.is_slide):
-            self.play_mistake(answer)
+        mistake = run.current.first_try(answer.question) if answer.is_right else answer
+        if mistake and not (run.lesson.is_test or run.is_slide):
+            self.play_mistake(mistake, is_replay=True)
             return
+        assert answer.decision is not None
         player = show_story(self._context, answer.decision, answer.asked_at, int(answer.value))
         self._begin(player, answer, "")
 
@@ -244,10 +256,13 @@ class SideTrips(QObject):
 
     def continue_story(self) -> None:
         """Do what the main button of the story does."""
-        if (player := self.player) is None or player.is_finished:
+        player = self.player
+        if player is None or (player.rests_at_end if self.decided else player.is_finished):
             self._return_to_lesson()
         elif player.is_searching:
             player.finish_search()
+        elif self.decided:
+            player.go_to_harm()
         else:
             player.go_on()
 

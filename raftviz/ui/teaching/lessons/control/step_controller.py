@@ -43,6 +43,15 @@ def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
     return is_chosen and not answer.is_right and answer.departure is None
 
 
+def _earns_retry(run: "LessonRun", mistake: "Answer") -> bool:
+    """Return whether a wrong answer has a story, after which the student tries again."""
+    from raftviz.ui.teaching.decisions.played_idea import refutation  # noqa: PLC0415 - slow to import
+
+    if mistake.question.kind == "several" and run.current.tried(mistake.question):
+        return False  # No combination of marks can be ruled out, so the tries might never end.
+    return _plays_mistake(run, mistake) or refutation(mistake, run) is not None
+
+
 class StepController(QObject):
     """Passes each command to the ``LessonRun``, and then plays or pauses the simulation."""
 
@@ -79,6 +88,7 @@ class StepController(QObject):
             self, self._controller.clock, slice_s=0, pause_ms=_PAUSE_MS
         )
         active.changed.connect(self._prepare_verdict)
+        side_trips.passed_harmlessly.connect(self._explain_instead_of_retry)
 
     def _prepare_verdict(self) -> None:
         """While the student reads a question, run the solutions with which the answer will be compared."""
@@ -133,7 +143,9 @@ class StepController(QObject):
             return
         case = run.current.case
         has_one_try = run.is_slide or run.lesson.is_test or (self.follows_page() and not case)
-        answer = run.questions.answer(value, poll, may_retry=not has_one_try)
+        answer = run.questions.answer(
+            value, poll, may_retry=not has_one_try, has_story=partial(_earns_retry, run)
+        )
         given = answer or run.current.wrong_tries[-1].answer
         if _plays_mistake(run, given):
             if answer is not None:
@@ -144,9 +156,18 @@ class StepController(QObject):
         elif case:
             self.show_move(case.accusation(value).move)
             self._active.update()
-        elif not self._side_trips.play_idea(given):
+        elif not self._side_trips.play_mistake(given):
             self._active.update()
             self._controller.refresh()
+
+    def _explain_instead_of_retry(self, mistake: "Answer") -> None:
+        if (run := self._run) is not None:
+            with self._context.batch():
+                run.prepare_answer()
+                if answer := run.questions.answer(mistake.value):
+                    run.reveals.show_stop(answer)
+                self._active.update()
+                self._controller.refresh()
 
     def _reveal(self, run: "LessonRun", answer: "Answer") -> None:
         run.reveals.expect(answer)
@@ -157,7 +178,7 @@ class StepController(QObject):
             run.passages.show_explanation()
         # The page of a homework plays only an author's ideas, and the window must show the same.
         may_play = not self.follows_page() or answer.question.idea(answer.value)
-        if may_play and self._side_trips.play_idea(answer):
+        if may_play and not is_decision and self._side_trips.play_mistake(answer):
             return
         self._active.update()
         # The lesson may have performed actions after the answer, so update the window.

@@ -7,22 +7,20 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.addresses import name
 
 
-def harm_pointers(run: Session) -> list[str]:
-    """Return pointers to the wrong tickets, or else to the clients or servers that have come to harm."""
+def harm_pointers(run: Session) -> list[list[str]]:
+    """Return groups of pointers to the harm, the most telling first: who is wronged, or who waits."""
     moment, violations = run.moment, run.violations
     receipts, lost = [*receipts_at(moment)], lost_bookings(moment, violations)
-    tickets = [ticket for ticket in receipts if ticket.passenger and ticket.command in lost]
-    if tickets := [*tickets_for_one_seat(receipts)] or tickets:
-        return [f"ticket:{ticket.passenger}" for ticket in tickets]
-    clients = moment.state.clients.values()
-    if violations:
-        harm = violations[-1]
-        answered = [ticket.command.client for ticket in receipts if ticket.number == harm.event]
-        if answered:
-            return [f"client:{moment.naming.name(client)}" for client in answered]
-        return [f"card:{name(server)}" for server in sorted(harm.servers)]
-    if waiting := [client.id for client in clients if client.operation]:
-        return [f"client:{moment.naming.name(client)}" for client in waiting]
+    events = {violation.event for violation in violations}
+    wrong = [it for it in receipts if it.command in lost or it.number in events]
+    wrong = [*tickets_for_one_seat(receipts)] or wrong
+    waiting = [client for client in moment.state.clients.values() if client.operation]
     last = run.branch[run.count - 1].after
     server = moment.staging.own_server or (last.id if isinstance(last, Host) else 0)
-    return [f"card:{name(server)}"] if server else []
+    return [
+        [f"client:{moment.naming.name(receipt.command.client)}" for receipt in wrong],
+        [f"ticket:{receipt.passenger}" for receipt in wrong if receipt.passenger],
+        [f"card:{name(harmed)}" for violation in violations[-1:] for harmed in violation.servers],
+        [f"client:{moment.naming.name(client.id)}" for client in waiting],
+        [f"server:{name(server)}"] if server else [],
+    ]

@@ -25,7 +25,7 @@ class PointerOutline(QWidget):
         super().__init__(stage.window())
         self._stage = stage
         self._pointer: TextPointer | None = None
-        self._kept: list[TextPointer] = []
+        self._kept: list[list[TextPointer]] = []
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.hide()
         stage.canvas.renewed.connect(self._follow_stage)
@@ -43,10 +43,10 @@ class PointerOutline(QWidget):
             self._pointer = None
         self._show()
 
-    def keep(self, links: list[str]) -> None:
-        """Outline the targets of these links until the next call, wherever the student points."""
-        if links or self._kept:
-            self._kept = [read_pointer(link, MAX_SERVERS) for link in links]
+    def keep(self, groups: list[list[str]]) -> None:
+        """Until the next call, outline the first of these groups of links that the stage draws."""
+        if groups or self._kept:
+            self._kept = [[read_pointer(link, MAX_SERVERS) for link in links] for links in groups]
             self._show()
 
     def _show(self) -> None:
@@ -57,7 +57,10 @@ class PointerOutline(QWidget):
     @property
     def places(self) -> list[PointedPlace]:
         """The outlined places."""
-        pointers = filter(None, (self._pointer, *self._kept))
+        kept = next(filter(None, map(self._places_of, self._kept)), [])
+        return kept + self._places_of([self._pointer] if self._pointer else [])
+
+    def _places_of(self, pointers: list[TextPointer]) -> list[PointedPlace]:
         return [place for pointer in pointers for place in pointed_places(pointer, self._stage)]
 
     @guarded

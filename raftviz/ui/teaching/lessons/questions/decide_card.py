@@ -3,39 +3,33 @@
 from functools import partial
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.decisions.decision_text import answer_line, verdict_title
+from raftviz.core.explain.decisions.decision_text import answer_line
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
-from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.base.session.picture_form import PictureForm
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, TASK_SCALE
 from raftviz.ui.teaching.decisions.cards import (
     DecisionCard,
     VerdictCard,
-    decision_verdict,
     verdict_label,
     what_if_links,
 )
-from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
+from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.decisions.missing_rule import change_of
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, explanation_label, sentence_label
-from raftviz.ui.teaching.lessons.cards.mistake_cards import PLAY_AGAIN, rule_widgets
+from raftviz.ui.teaching.lessons.cards.mistake_cards import replay_link, rule_widgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
 
 FOLLOWS_RAFT = "The picture shows Raft's answer, not yours."
 GOES_ON = "The lesson continues with Raft's answer."
 WITHOUT_BAD_LUCK = "The lesson continues with Raft's answer, this time without the bad luck."
-DECIDE_AGAIN = "Decide again"
-COMPARE_TRIES = "Compare with my first answer"
-CONTINUE_WITH_RAFT = "Continue with Raft's answer"
 
 
 def decide_card(
@@ -57,8 +51,8 @@ def decide_card(
     if lessons.audience.polling or run.is_demonstrating:
         return None
     card = DecideCard(question, lessons, controller, theme)
-    if first := step.first_try(question):
-        card.add_first_try(first, lessons)
+    if tries := step.tries(question):
+        card.add_tries(tries, lessons)
     return card
 
 
@@ -87,48 +81,13 @@ class DecideCard(QuestionCard):
         self.add_note(lessons, question, None)
         lessons.active.closed.connect(self.form.withdraw)
 
-    def add_first_try(self, first: Answer, lessons: LessonController) -> None:
-        """Mark the answer that the student has tried, and offer its story again."""
-        if isinstance(self.form.form, PictureForm):
-            self.form.form.rule_out(first.value)
-        link = link_button("Watch again", partial(lessons.side_trips.play_mistake, first))
+    def add_tries(self, tries: list[Answer], lessons: LessonController) -> None:
+        """Rule out the answers that the student has tried, and offer the last story again."""
+        for tried in tries:
+            self.form.form.rule_out(tried.value)
+        link = link_button("Watch again", partial(lessons.side_trips.play_mistake, tries[-1]))
         link.setProperty("inline", "true")
-        verdict = decision_verdict(self.form.decision, int(first.value))
-        self.add(verdict, (link, 0, Qt.AlignmentFlag.AlignLeft))
-
-
-class MistakeCard(QuestionCard):
-    """The card that replaces the step while the consequence of a wrong decision plays.
-
-    It names the missing rule only when both endings are shown. ``answer`` is the wrong answer, or a
-    right second try. The ``DecidedCard`` later gives Raft's reason.
-    """
-
-    def __init__(
-        self, answer: Answer, run: LessonRun, lessons: LessonController, theme: Theme
-    ) -> None:
-        question, decision, trips = answer.question, answer.decision, lessons.side_trips
-        assert decision is not None
-        assert trips.player is not None
-        super().__init__("", answered_question(question, lessons, theme))
-        self.remove_box()
-        self.is_finished, wrong = True, trips.wrong_value
-        if answer.is_right:
-            verdict = None  # It would seem to judge the right answer.
-            self.add(decision_verdict(decision, int(answer.value)))
-        else:
-            verdict = decision_verdict(decision, wrong, f"✗ {verdict_title(decision, wrong)}.")
-            self.add(verdict_label(answer_line(answer_words(question, answer.value))))
-        self.add_note(lessons, question, answer)
-        conclusion, text = list[QWidget](), DECIDE_AGAIN
-        if answer.is_revealed:
-            conclusion = rule_widgets(change_of(decision, wrong), run, lessons)
-            text = CONTINUE_WITH_RAFT
-        self.add(
-            ConsequenceView(
-                trips.player, trips.close, *conclusion, go_on_text=text, verdict=verdict
-            )
-        )
+        self.add((link, 0, Qt.AlignmentFlag.AlignLeft))
 
 
 def _picture_note(answer: Answer, run: LessonRun, lessons: LessonController) -> str:
@@ -173,9 +132,6 @@ class DecidedCard(QuestionCard):
             return
         show = partial(lessons.side_trips.show, answer)
         if not answer.is_right or run.current.first_try(question):
-            watch = WATCH if run.lesson.is_test or run.is_slide else PLAY_AGAIN
-            link = link_button(COMPARE_TRIES if answer.is_right else watch, show)
-            link.setProperty("inline", "true")
-            self.add((link, 0, Qt.AlignmentFlag.AlignLeft))
+            self.add(replay_link(answer, run, lessons))
         elif run.current.question is None:  # Raft's ending could answer an open question.
             self.add(*what_if_links(decision, show))

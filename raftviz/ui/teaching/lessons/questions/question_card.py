@@ -159,7 +159,9 @@ class PredictCard(QuestionCard):
             self._use_stage(at, run, stage)
         elif not has_rows:
             self._add_answers(is_code=question.about_bug == "code")
-        if answer is None and self._tried and self.departure is None:
+        # After a story, the cross on a single answer says enough.
+        repeats_try = question.allows_retry or question.kind == "several"
+        if answer is None and self._tried and self.departure is None and repeats_try:
             self._add_answer_line(self._tried[-1], run, is_right=False)
         self._add_verdict()
         self.way_back = self._add_way_back()
@@ -265,6 +267,9 @@ class PredictCard(QuestionCard):
 
     def _ask(self, form: AnswerForm) -> None:
         self.form = form
+        if not (self.choices and self._question.allows_retry):
+            for value in self._tried:
+                form.rule_out(value)
         (self._remark if self.result else self.add)(form)
         if self._lessons.audience.votes_elsewhere:
             form.hide_button_until_selected()
@@ -318,7 +323,7 @@ class PredictCard(QuestionCard):
         steps = self._lessons.steps
         form = ListForm(self._answers, steps.selected_answer, steps.answer, is_code=is_code)
         self.choices += form.buttons.values()
-        for value in self._tried:
+        for value in self._tried if self._question.allows_retry else ():
             form.buttons[value].setEnabled(False)
             self._judge(form.buttons[value], is_right=False)
         self._ask(form)
@@ -382,7 +387,8 @@ class PredictCard(QuestionCard):
             if answer and answer.has_verdict:
                 result = f"{WITHOUT_CHANGE}\n\n{self._explanation(answer)}"
             return f"{self.departure.sentence} {RETURN_FIRST if answer is None else result}"
-        if answer is None and self._tried:
+        # Only an author who has planned a second try has kept the right answer out of this text.
+        if answer is None and self._tried and question.allows_retry:
             return f"{question.why_wrong(self._tried[-1])} {TRY_AGAIN}".strip()
         if answer is None:
             return self._instruction()

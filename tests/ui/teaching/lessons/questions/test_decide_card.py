@@ -58,16 +58,17 @@ def test_the_card_does_not_repeat_the_message_that_the_whiteboard_shows(window):
     assert shown(window, DecideCard).form.description.isHidden()
 
 
-def test_a_wrong_answer_is_a_side_trip_before_the_next_decision(window):
+def test_a_wrong_answer_is_a_side_trip_before_another_try(window):
     decide(window, YES)
     player, run = window.lessons.side_trips.player, window.lessons.run
     player.finish_search()
     assert window.controller.picture_question is None
-    for _ in ("skip", "both endings", "continue"):
+    for _ in ("skip", "try again"):
         assert window.controller.session is not run.session
         assert shown(window, DecideCard) is None
         shown(window, ConsequenceView).main.click()
     assert window.controller.session is run.session
+    decide(window, NO)
     assert not shown(window, VerdictCard).reason.isHidden()
     window.lessons.steps.read_on()
     assert shown(window, DecideCard).form.decision.right == YES

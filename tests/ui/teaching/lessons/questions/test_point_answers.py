@@ -41,7 +41,16 @@ def card(person: Person) -> PredictCard:
 
 
 def answers(person: Person) -> list[float]:
-    return [answer.value for answer in person.window.lessons.run.current.answers.values()]
+    step = person.window.lessons.run.current
+    given = *(wrong_try.answer for wrong_try in step.wrong_tries), *step.answers.values()
+    return [answer.value for answer in given]
+
+
+def answer_twice(person: Person, answer: float) -> None:
+    """Give a wrong answer, and again after its story."""
+    for _ in range(2):
+        give_answer(person.window, answer)
+        person.window.lessons.side_trips.close()
 
 
 def press(*keys: Qt.Key) -> None:
@@ -105,9 +114,8 @@ def test_screen_readers_get_a_check_box_for_each_object(person: Person) -> None:
     ]
 
 
-def test_the_answer_shows_right_wrong_and_missed_objects(person: Person) -> None:
-    give_answer(person.window, 1 + 8)
-    person.window.lessons.side_trips.close()
+def test_the_second_try_shows_right_wrong_and_missed_objects(person: Person) -> None:
+    answer_twice(person, 1 + 8)
     verdicts = map(
         person.window.controller.picture_question.verdict, map(PickedServer, range(1, 6))
     )
@@ -138,8 +146,7 @@ def delete_old_widgets() -> None:
 
 
 def test_the_verdicts_stay_when_the_page_is_redrawn(person: Person) -> None:
-    give_answer(person.window, 1)
-    person.window.lessons.side_trips.close()
+    answer_twice(person, 1)
     person.window.panels["lessons"].view.set_theme(LIGHT)
     delete_old_widgets()
     assert person.window.controller.picture_question.verdict(PickedServer(1)) == "right"

@@ -72,8 +72,10 @@ def test_after_the_way_back_an_answer_gets_its_verdict(person, opened, crashed):
     click(card(place).form.confirm)
     play(person)
     lessons.side_trips.continue_story()  # The story of the wrong belief comes first.
+    click(choice(place, "Yes"))
+    click(card(place).form.confirm)
     play(person)
-    assert answer_line("No", is_right=False) in words(place)
+    assert answer_line("Yes", is_right=True) in words(place)
     assert [*lessons.progress.answers(lessons.run).values()] == [False]
 
 
