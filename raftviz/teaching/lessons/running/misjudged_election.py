@@ -117,6 +117,10 @@ class _ElectionScript:
             self._add(str(votes), acts.ReachVoters(server, tuple(asked)))
         role, result = ("leader", "wins") if wins else ("candidate", "loses")
         check = f'{candidate}.term == {term} and {candidate}.role == "{role}"'
+        cause = "No other server voted for it."
+        if voters := {*found.voters} - {server}:
+            amount = "was enough" if wins else "wasn't enough"
+            cause = f"{names(voters)} voted for it, and that {amount}."
         return WrongIdea(
             self._line,
             f"You thought {candidate} {'could not' if wins else 'could'} win.",
@@ -124,4 +128,5 @@ class _ElectionScript:
             tuple(self._scenes),
             f"{candidate} {result} the election.",
             parse_condition(check, len(hosts)),
+            cause=cause,
         )

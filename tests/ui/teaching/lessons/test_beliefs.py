@@ -16,6 +16,7 @@ from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard, rule_widgets
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
+from raftviz.ui.teaching.lessons.pointers.harm_pointers import harm_pointers
 from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
 from tests.teaching.lessons.sample_ideas import CURE, WINNERS
 from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
@@ -215,6 +216,16 @@ class TestWrongIdeas:
         person.wait(0.1)
         give_answer(person.window, "A majority")
         assert person.window.lessons.run.current.is_done
+
+    @pytest.mark.usefixtures("shipped")
+    def test_a_passenger_who_already_waited_is_not_outlined(self, person) -> None:
+        lessons = person.window.lessons
+        assert lessons.open("what-is-committed")
+        lessons.steps.begin_at(1)
+        question = lessons.run.current.question
+        lessons.steps.answer(next(at for at in range(3) if question.idea(at)))
+        lessons.side_trips.continue_story()
+        assert next(filter(None, harm_pointers(person.session))) == ["server:S5"]
 
     def test_an_idea_that_does_not_fail_is_not_played(self, person, tmp_path) -> None:
         body = CURE.replace("variant-on commit_needs_all", "")
