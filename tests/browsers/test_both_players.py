@@ -20,7 +20,8 @@ from raftviz.ui.teaching.decisions.consequence_view import SKIP, ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
-from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard, MistakeCard
+from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard
+from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet

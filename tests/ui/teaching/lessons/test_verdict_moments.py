@@ -45,7 +45,7 @@ def open_step(person, lesson, number):
 
 
 def decide(person, *, is_right):
-    """Restart the step, answer its decision, and wait for the verdict. Return the answer."""
+    """Restart the step, answer its decision, and wait for the verdict. A wrong answer is followed by the right one."""
     lessons = person.window.lessons
     lessons.steps.reset()
     run = lessons.run
@@ -53,10 +53,10 @@ def decide(person, *, is_right):
     while (decision := run.current.open_decision) is None:
         next(solving)
     at = run.current.block_index
-    lessons.steps.answer(decision.right if is_right else other_answer(decision))
-    if run.current.block_index == at:
+    if not is_right:
         lessons.steps.answer(other_answer(decision))
-    lessons.side_trips.close()
+        lessons.side_trips.close()
+    lessons.steps.answer(decision.right)
     person.window.controller.set_speed(1)
     play(person)
     return run.current.answers[at]
@@ -108,7 +108,7 @@ def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, 
         pytest.param("repairing-a-follower", 1, [(1, 4, 3), (4, 4, 2)], id="other previous entry"),
         pytest.param("repairing-a-follower", 3, [(1, 3, 3), (4, 3, 2)], id="deleted conflict"),
         pytest.param("repairing-a-follower", 4, [(1, 4, 3), (5, 2, 1)], id="short log"),
-        pytest.param("repairing-a-follower", 5, [(1, 6, 4), (4, 6, 4)], id="no conflict"),
+        pytest.param("repairing-a-follower", 6, [(1, 6, 4), (4, 6, 4)], id="no conflict"),
         pytest.param("who-may-lead", 2, [(2, 2, 3), (5, 4, 2)], id="vote"),
     ],
 )

@@ -341,8 +341,9 @@ def test_a_role_has_no_label_before_its_step(opened):
 
 @pytest.mark.long
 @pytest.mark.parametrize("is_wrong", [False, True])
-def test_only_a_wrong_decision_says_that_the_lesson_goes_on_with_raft(opened, is_wrong):
+def test_only_a_wrong_decision_says_that_homework_goes_on_with_raft(opened, is_wrong, monkeypatch):
     student = opened(REPAIR, REPAIR_HEAD)
+    monkeypatch.setattr(student.place.lessons.steps, "follows_page", lambda: True)
     answer(student, float(student.run.current.open_decision.right ^ is_wrong))
     student.place.lessons.side_trips.close()
     QApplication.processEvents()
