@@ -29,7 +29,7 @@ from raftviz.ui.teaching.share.picture import PicturePainter
 HEADLESS_MS = 2_000
 """If a screenshot shows a new cluster, raftviz first simulates the cluster for this time in ms."""
 
-_ROUNDS = 3
+_ROUNDS = 5
 """Before a screenshot, Qt must process events this many times to finish the layout."""
 
 

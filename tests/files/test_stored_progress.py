@@ -26,6 +26,7 @@ from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX
 from tests.files import stored_meaning, stored_results
 from tests.files.stored_editions import EDITIONS, stored, unpacked, with_keys
 from tests.ui.user import SharedWindow
@@ -159,6 +160,27 @@ def test_the_window_opens_a_place_at_its_step(edition, work, tmp_path, lessons, 
     opened = lessons.run.number
     lessons.close()
     assert opened in (left.number, left.following)
+
+
+@pytest.mark.parametrize("edition", [14])
+@pytest.mark.parametrize("lesson", ["a-leader-falls", "who-may-lead"])
+def test_a_fix_before_the_place_is_offered_and_not_counted(
+    edition, work, tmp_path, lessons, lesson
+):
+    places = stored(edition, "places")
+    steps = installed(lesson).parse().ids.steps
+    fix = steps.index("fix-it")
+    student = next(name for name in places if places[name][lesson]["step"] == steps[fix + 1])
+    shutil.copy(work / "progress.sqlite", tmp_path)
+    store = lessons.progress.store = progress(tmp_path, student)
+    assert lessons.resume(lesson)
+    opened, notice = lessons.run.number, lessons.active.notice
+    lessons.steps.go(fix)
+    is_open, finished = not lessons.run.current.is_done, store.progress_in(lessons.run.lesson.ids)
+    lessons.close()
+    assert (opened, notice) == (fix + 1, UNTRIED_FIX.format(number=fix + 1, title="Fix it"))
+    assert is_open
+    assert "fix-it" not in finished.steps
 
 
 @pytest.mark.parametrize(("edition", "student"), [(12, "Fay"), (12, "Kim")])

@@ -71,6 +71,8 @@ class Staging:
     verdicts: tuple[VerdictMarks, ...] = ()
     diagram: Hashable = None
     """What an author shows in place of the stage. Its class is in a higher layer, so read it with ``diagram_of``."""
+    withholds_rule: bool = False
+    """Whether students will have to find a rule later in the lesson, so that no mistake names it."""
 
     @property
     def hides_moves(self) -> bool:

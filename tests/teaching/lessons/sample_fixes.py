@@ -99,3 +99,40 @@ That's all.
 BODY = ATTACK + FIX + LATER
 VETO, OTHERS, FOREVER, RAFTS = range(4)
 FIX_STEP = 2
+
+CLOCK_ATTACK = """
+# Attack
+
+Voters don't look at logs.
+
+```{do}
+request "book Ann" to S1
+run 60ms
+partition S1 S2 S3
+request "book Bob" to S1
+run 60ms
+variant-on no_log_check
+```
+
+```{until} Elect a leader that's missing Bob's booking.
+any_leader and leader.term > 1 and not has(leader, "book Bob")
+```
+
+```{solution}
+crash S1
+heal
+timeout S4
+until any_leader within 2s
+```
+
+# Fix it
+
+Choose a rule.
+
+```{fix} What should a voter compare?
+failed: Bob keeps his seat.
+- [ ] Terms `rule: up_to_date: lastLogTerm >= myLastTerm` `because: A log can be too short.`
+- [ ] Lengths `rule: up_to_date: lastLogIndex >= myLastIndex` `because: A log can be too old.`
+- [x] Both
+```
+"""

@@ -14,6 +14,7 @@ from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
 from tests.teaching.lessons.sample_fixes import (
     ATTACK,
     BODY,
+    CLOCK_ATTACK,
     FIX,
     FIX_STEP,
     FOREVER,
@@ -89,11 +90,17 @@ def test_a_trial_leaves_the_lessons_run_alone():
     assert (run.session.cursor, len(run.session.history.branches)) == before
 
 
-def test_the_bug_stays_unnamed_until_the_rule_has_held():
-    run = at_fix()
-    assert hidden_variants(run.lesson, run.steps) == {"vote_reset_in_term"}
-    run.blocks.finish_fix()
+def test_a_link_below_the_fix_does_not_turn_the_attack_into_a_bug_hunt():
+    run = start_lesson(BODY, HEAD)
     assert not hidden_variants(run.lesson, run.steps)
+
+
+def test_after_a_detour_a_resumed_lesson_does_not_call_the_solution_the_students_attack():
+    run = at_fix("elect S4 with S3 S5")
+    run.reset(is_exact=True)
+    assert attack_for(run, run.current.step.fix).is_own
+    resumed = resumed_run(run.lesson, place_of(run))
+    assert not attack_for(resumed, resumed.current.step.fix).is_own
 
 
 @pytest.mark.parametrize("has_held", [False, True])
@@ -168,3 +175,11 @@ def test_the_parser_says_what_is_wrong(old, new, message):
     with pytest.raises(ScriptError) as raised:
         lesson((ATTACK + FIX).replace(old, new), HEAD)
     assert message in raised.value.message
+
+
+def test_an_attack_with_the_clock_is_replayed():
+    head = HEAD.replace("  whiteboard on\n", "  timeout S1\n  until leader == S1 within 1s\n")
+    run = start_lesson(CLOCK_ATTACK, head)
+    run.go(1)
+    outcomes = [trial(run, option).outcome for option in range(3)]
+    assert outcomes == [RuleOutcome.HARM, RuleOutcome.COUNTERED, RuleOutcome.HOLDS]

@@ -60,6 +60,8 @@ class LessonStep:
     """The ids of removed steps that now lead to this step."""
     labels: ServerLabels = attrs.field(default=(), repr=False)
     passengers: frozenset[str] = attrs.field(default=frozenset(), repr=False, eq=False)
+    precedes_fix: bool = attrs.field(default=False, repr=False, eq=False)
+    """Whether a later step has a ``{fix}``, whose rule this step must not give away."""
 
     def all(self, kind: type[AnyBlock]) -> list[AnyBlock]:
         """Return the blocks of this type, in order."""

@@ -173,6 +173,7 @@ def _read_lesson(
     _check_ids("question", (q for step in steps for q in step.predictions), QUESTION_ID)
     check_fixes(steps)
     passengers = booked_names(text)
+    last_fix = max((step.line for step in steps if step.fix), default=0)
     is_hunt = bool(candidates) or head.part == BUG_HUNTS or head.has("needs")
     return Lesson(
         name=name,
@@ -184,7 +185,10 @@ def _read_lesson(
         settings=settings,
         seeded=head.has("seed"),
         start=start,
-        steps=tuple(attrs.evolve(step, passengers=passengers) for step in steps),
+        steps=tuple(
+            attrs.evolve(step, passengers=passengers, precedes_fix=step.line < last_fix)
+            for step in steps
+        ),
         about=head.words("about", ""),
         folder=folder,
         former_names=head.former_names,

@@ -40,6 +40,10 @@ class LessonPlace(NamedTuple):
     """For each step whose sliders have moved: its index, and their ``positions_number``."""
     future: tuple[ProgressChange, ...] = ()
     """A change that simulates the run's events after the displayed time again, if there are any."""
+    tried_rules: tuple[tuple[int, int], ...] = ()
+    """For each wrong rule that the student has tried in a ``{fix}``: the indexes of its step and of the rule."""
+    lost_moves: tuple[int, ...] = ()
+    """The indexes of the steps for which ``changes`` have the solution, although the student did their tasks."""
 
     @property
     def has_work(self) -> bool:

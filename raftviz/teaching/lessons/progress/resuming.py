@@ -23,6 +23,7 @@ from raftviz.teaching.lessons.running.change_log import ChangeLog
 from raftviz.teaching.lessons.running.passage_texts import leads_to
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.slider_goals import numbered_positions, positions_number
+from raftviz.teaching.lessons.running.step_progress import StepProgress
 
 MAX_WAY_EVENTS = 5_000
 """If more events follow the last change, the lesson resumes at this change. Their replay would be a visible pause."""
@@ -67,7 +68,17 @@ def place_of(run: LessonRun) -> LessonPlace | None:
             if step.study and step.slider_positions
         ),
         future=_future(run, log, cursor) if number in steps else (),
+        tried_rules=tuple(
+            (at, rule) for at, step in steps.items() for rule in sorted(step.tried_rules)
+        ),
+        lost_moves=tuple(at for at, step in steps.items() if _loses_moves(step, log)),
     )
+
+
+def _loses_moves(step: StepProgress, log: ChangeLog) -> bool:
+    """Return whether the log has replaced the moves with which the student finished a step's tasks."""
+    own = step.log.changes
+    return bool(step.done_tasks) and (step.has_lost_moves or log.changes[: len(own)] != own)
 
 
 def _future(run: LessonRun, log: ChangeLog, shown: Cursor) -> tuple[ProgressChange, ...]:
@@ -129,8 +140,9 @@ def _restore_future(run: LessonRun, player: ChangePlayer, place: LessonPlace) ->
 
 
 def _restore_tries(run: LessonRun, place: LessonPlace) -> None:
-    """Restore the current step's sliders, and the wrong answers to its open question. No progress change has them."""
+    """Restore the current step's sliders, tried rules and wrong answers. No progress change has them."""
     step, sliders = run.current, dict(place.sliders)
+    step.tried_rules = frozenset(rule for at, rule in place.tried_rules if at == run.number)
     if step.study and run.number in sliders:
         step.slider_positions = numbered_positions(step.study, sliders[run.number])
     if (question := step.question) and not step.tried(question):
@@ -161,6 +173,7 @@ def _play(run: LessonRun, player: ChangePlayer, change: ProgressChange, place: L
     """Perform a change, and restore whose work it was."""
     number, step = run.number, run.current
     step.is_solved_by_lesson, step.is_skipped = number in place.solved, number in place.skipped
+    step.has_lost_moves = number in place.lost_moves
     if change.kind != "next":
         _travel(run, player, change)
         if step.is_solved_by_lesson:

@@ -26,8 +26,9 @@ class Attack:
 
     @property
     def violations(self) -> list[Violation]:
-        """The harmful violations at the end."""
-        return [*harmful(self.run.session.checker.violations_at(self.end.branch, self.end.count))]
+        """The harmful violations that the moves have caused, without those of the step's preparation."""
+        found = harmful(self.run.session.checker.violations_at(self.end.branch, self.end.count))
+        return [violation for violation in found if violation.event >= self.prepared]
 
 
 def attack_for(run: LessonRun, fix: Fix) -> Attack:
@@ -62,5 +63,6 @@ def _attack_in(run: LessonRun, number: int) -> Attack | None:
     for at, win in wins_in(run, number):
         if has_had_bug(win.end):
             goal = next(task for task in step.step.tasks if task is step.step.blocks[at]).condition
-            return Attack(run, number, win.prepared, win.end, goal, not step.is_solved_by_lesson)
+            is_own = not (step.is_solved_by_lesson or step.has_lost_moves)
+            return Attack(run, number, win.prepared, win.end, goal, is_own)
     return None

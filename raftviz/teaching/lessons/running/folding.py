@@ -270,7 +270,7 @@ def _was_skipped(step: StepProgress, number: int) -> bool:
 def _keeps_result(step: StepProgress, number: int) -> bool:
     """Return whether the result before a passage stays: an explanation, or the only words for its picture."""
     blocks, last = step.step.blocks, step.step.passages[number - 1][-1]
-    if last in step.answers:
+    if last in step.answers or step.step.fix:
         return True
     is_context = isinstance(blocks[last], PlayedAction) and not step.action_to_play
     return (is_context or step.is_done) and not narration_of(step, number)

@@ -46,7 +46,7 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
 
     A bug is no longer hidden if the student has seen a link to its description, or the corrected
     code. The answer to a question can also show this code, describe the repair, or solve a case. A challenge that
-    states its wrong rule hides nothing.
+    states its wrong rule hides nothing. A bug whose link follows a ``{fix}`` is no secret either: only its repair is.
     """
     if lesson.wrong_rule and not lesson.candidates:
         return frozenset()
@@ -62,8 +62,15 @@ def hidden_variants(lesson: Lesson, steps: Mapping[int, StepProgress]) -> frozen
         variant
         for variant, line in _enabled(lesson).items()
         if variant in VARIANTS  # other changes have no code that could hide them in a saved run
-        if line > explained_to and lesson.links.get(("link", f"variant:{variant}"), inf) >= end
+        if line > explained_to and _line_of_link(lesson, variant) >= end
     )
+
+
+def _line_of_link(lesson: Lesson, variant: str) -> float:
+    """Return the line from which a link explains a bug. In the step of a ``{fix}``, it counts from the start."""
+    line = lesson.links.get(("link", f"variant:{variant}"), inf)
+    fixes = (number for number, step in enumerate(lesson.steps) if step.fix and step.line <= line)
+    return -1 if any(line < _end_of_step(lesson, number) for number in fixes) else line
 
 
 def is_bug_hunt(lesson: Lesson, steps: Mapping[int, StepProgress]) -> bool:
@@ -79,13 +86,11 @@ def _end_of_step(lesson: Lesson, number: int) -> float:
 def _end_of_visible_text(lesson: Lesson, steps: Mapping[int, StepProgress]) -> float:
     """Return the first line of the lesson file that the student cannot see yet.
 
-    This line begins the next step, a question whose correct answer is still hidden, or an open ``{fix}``.
+    This line begins the next step, or a question whose correct answer is still hidden.
     """
     if not steps:
         return 0
     last = max(steps)
-    if fix := steps[last].open_fix:
-        return fix.line
     for at, block in enumerate(steps[last].step.blocks):
         if isinstance(block, Question) and not steps[last].is_revealed(at):
             return block.line

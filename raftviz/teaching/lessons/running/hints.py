@@ -8,6 +8,7 @@ from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions.types import Action
 from raftviz.raft.addresses import Naming
 from raftviz.teaching.lessons.model.blocks import Hint, Task, WritingTask
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.running.ways import NextMove
@@ -26,7 +27,7 @@ class OfferedHint:
 def needs_hints(step: StepProgress) -> bool:
     """Return whether a task or question is left. An optional rule can still be written after the step."""
     remaining = step.step.blocks[step.block_index :]
-    has_work = any(isinstance(block, Task | Question) for block in remaining)
+    has_work = any(isinstance(block, Task | Question | Fix) for block in remaining)
     return has_work or bool(step.step.all(WritingTask))
 
 

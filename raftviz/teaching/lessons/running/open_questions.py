@@ -68,6 +68,7 @@ def staging_of(
         labels=progress.step.labels,
         bookings=solution_bookings(progress.step),
         diagram=diagram,
+        withholds_rule=progress.step.precedes_fix,
         verdicts=tuple(
             VerdictMarks(
                 stop_of(history, answer) or answer.count, compared_entries(answer.decision)

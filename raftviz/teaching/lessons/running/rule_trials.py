@@ -19,7 +19,8 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.running.against_raft import repeat_with_raft
-from raftviz.teaching.lessons.running.attacks import Attack
+from raftviz.teaching.lessons.running.attacks import Attack, attack_for
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wrong_ideas import play_idea
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import open_story
@@ -70,6 +71,25 @@ class RuleTrial:
     outcome: RuleOutcome
     replay: PlayedAttack
     counter: PlayedAttack | None = None
+
+
+class FixTrials:
+    """The rules of the current step's ``{fix}``, and the attack that they meet in a student's run."""
+
+    def __init__(self, run: LessonRun) -> None:
+        """Find the attack. Raises ScriptError if there's none."""
+        assert run.current.step.fix is not None
+        self.fix = fix = run.current.step.fix
+        self.attack = attack_for(run, fix)
+        self.rafts = fix.options.index(fix.rafts_option)
+        """The index of Raft's rule."""
+        self._known: dict[int, RuleTrial] = {}
+
+    def of(self, option: int) -> RuleTrial:
+        """Return the trial of the rule with this index. Raises ScriptError if it has no refutation."""
+        if option not in self._known:
+            self._known[option] = try_rule(self.fix, self.fix.options[option], self.attack)
+        return self._known[option]
 
 
 def try_rule(fix: Fix, option: RuleOption, attack: Attack) -> RuleTrial:

@@ -191,6 +191,8 @@ class StepProgress:
     """The indexes of the finished tasks, and the positions at which the student finished them."""
     answers: dict[int, Answer] = attrs.field(factory=dict)
     wrong_tries: tuple[WrongTry, ...] = ()
+    tried_rules: frozenset[int] = frozenset()
+    """The indexes of the wrong rules of a ``{fix}`` whose outcome the student has seen."""
     posed: dict[int, DecisionQuestion | CaseQuestion] = attrs.field(factory=dict)
     """The decisions and the case that the step has reached, as they are asked in this run."""
     decided_count: int = 0
@@ -224,6 +226,8 @@ class StepProgress:
     is_solved_by_lesson: bool = False
     """Whether the lesson has run the solution, because the student asked for it or skipped the step."""
     is_skipped: bool = False
+    has_lost_moves: bool = False
+    """Whether the lesson has resumed with the solution in place of the student's moves, after a detour."""
     slider_positions: Positions = ()
     """The positions of the step's sliders. This is empty until they move."""
     slide_stop: int = 0

@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.authoring.checker import WAITING_US
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.blocks import PlayedAction, Solution
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.main_window import MainWindow
@@ -123,8 +124,7 @@ class WindowStudent:
                 self._wait()
                 yield f"play-{step.all(PlayedAction).index(action) + 1}"
             elif progress.open_fix:
-                self._lessons.steps.show_me()
-                yield "fix-holds"
+                yield from self._trying_rules(progress.open_fix)
             elif progress.open_measurements:  # Measurements do not change the stage.
                 self._run.observer.accept_measurements(progress.open_measurements)
                 self._lessons.active.update()
@@ -140,6 +140,21 @@ class WindowStudent:
                 raise ScriptError(message, step.line)
         if self._lessons.steps.read_on():
             yield f"passage-{progress.passage + 1}"
+
+    def _trying_rules(self, fix: Fix) -> Iterator[str]:
+        """Watch the end of each wrong rule's stories, and then let Raft's rule hold."""
+        fixes = self._lessons.fixes
+        for at, option in sorted(enumerate(fix.options), key=lambda rule: rule[1].is_rafts):
+            if not fixes.fault:
+                fixes.choose(at)
+            if fixes.fault:
+                raise ScriptError(fixes.fault, option.line)
+            for story in ("replay", "counterattack"):
+                if player := fixes.player:
+                    player.go_to_harm()
+                    yield f"rule-{at + 1}-{story}"
+                if fixes.player:
+                    fixes.go_on()
 
     # Do tasks
 

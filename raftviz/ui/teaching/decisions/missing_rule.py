@@ -94,7 +94,8 @@ def missing_rule(change: str, moment: Moment, show: Callable[[str], object]) -> 
 
 
 def missing_rule_text(change: str, moment: Moment) -> str:
-    """Name the rule that a change lacks. Return an empty text if this could reveal a hidden bug."""
+    """Name the rule that a change lacks. Return an empty text if this could give something away."""
     is_secret = moment.history.is_bug_hunt or change in moment.history.hidden_variants
+    is_secret = is_secret or moment.staging.withholds_rule
     sentence = _rule_of(change)
     return f"{_HEADING} {sentence}" if sentence and not is_secret else ""

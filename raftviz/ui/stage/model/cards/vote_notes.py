@@ -79,7 +79,8 @@ def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
         return ()
     request, log = answer.request, answer.voter.log
     in_term = f"in term {request.term}"
-    is_changed = not answer.rules.votes_like_raft(answer.voter)
+    may_tell = "bugs" not in state.moment.secrecy.withheld
+    is_changed = may_tell and not answer.rules.votes_like_raft(answer.voter)
     differs = answer.reason is why.REFUSE_VOTE_GOOD_LOG or "exception" in answer.explanation.values
     rule = (CHANGED_RULE,) if differs and is_changed else ()
     if not (request.last_log_index or log.last_index):

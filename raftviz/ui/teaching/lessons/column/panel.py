@@ -257,7 +257,7 @@ class LessonPanel(View):
         wanted = [*(tab_stops(card) if card else ()), self.sentence.retry, self.buttons.on]
         if self.lessons.tasks.result.state == "lost":
             wanted.append(self.buttons.undo)
-        if self.lessons.side_trips.player:
+        if self.lessons.side_trips.player or self.lessons.fixes.player:
             wanted[:0] = (story.main for story in self._page.findChildren(ConsequenceView))
         if isinstance(card, TaskCard):
             wanted.append(self._tool() or self._stage_parts["cluster"])

@@ -111,6 +111,8 @@ class ResultLine(QFrame):
         story, trips = controller.session, self._lessons.side_trips
         if trips.is_away and not (trips.against_raft or controller.tells_argument):
             return attention.SILENCE  # The card of the answer tells the story.
+        if self._lessons.fixes.trials and not controller.tells_argument:
+            return attention.SILENCE
         if trips.attempt and story.playback.playing:
             return attention.SILENCE  # The move has no result yet.
         if isinstance(story, ContinuationSession) and story.texts and not controller.tells_argument:

@@ -265,6 +265,7 @@ class StepPage(StepArea):
             self._lessons.side_trips.player,
             self._lessons.side_trips.is_away,
             self._lessons.side_trips.attempt,
+            (self._lessons.fixes.trials, self._lessons.fixes.player, self._lessons.fixes.fault),
             run.reveals.approached is None,
             self.widgets.task_note,
             self._lessons.tasks.result,

@@ -19,6 +19,7 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.passages import is_narration, is_work
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.lessons.model.questions import Question
@@ -63,6 +64,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
     linked_label,
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
+from raftviz.ui.teaching.lessons.cards.fix_cards import TrialCard, fix_cards
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
@@ -275,7 +277,10 @@ class StepWidgets:
 
     def for_step(self, run: LessonRun) -> list[QWidget]:
         """Return the widgets of the current step, with its hints and notices."""
-        step, widgets = run.current, self._block_widgets(run)
+        step, is_trial = run.current, self._lessons.fixes.player is not None
+        widgets: list[QWidget] = (
+            [TrialCard(self._lessons)] if is_trial else self._block_widgets(run)
+        )
         self._add_move_cards(run, widgets)
         if not step.step.blocks:  # A slide keeps its question from the class until its stop.
             widgets += [
@@ -350,6 +355,8 @@ class StepWidgets:
                 yield WritingCard(block, self.theme, self._lessons)
             case RunComparison() if win := compared_win(run, at):
                 yield against_raft_button(run, win, self._lessons, is_primary=True)
+            case Fix():
+                yield from fix_cards(run, self._lessons)
             case CaseQuestion() if not self._lessons.audience.slide_text:
                 yield CaseCard(run, self._lessons, self._controller, self.theme)
             case Question() if own := decide_card(

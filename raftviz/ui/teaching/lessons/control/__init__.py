@@ -29,5 +29,5 @@ Read in this order:
 2. From the student to the lesson: ``step_controller`` for commands, and ``session_follower`` for events.
 3. From the lesson to the window: ``view_director`` for speed and panels, and ``task_watcher`` for tasks.
 4. What is stored: ``progress_recorder``, then ``unsaved_progress`` and ``homework_step``.
-5. Side trips: ``side_trips``, then ``against_raft_story`` and ``solution_story``.
+5. Side trips: ``side_trips``, then ``against_raft_story`` and ``solution_story``. For a ``{fix}``: ``fix_controller``.
 """

@@ -26,6 +26,7 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
 from raftviz.ui.teaching.lessons.control.audience import Audience
 from raftviz.ui.teaching.lessons.control.file_reloader import FileReloader
+from raftviz.ui.teaching.lessons.control.fix_controller import FixController
 from raftviz.ui.teaching.lessons.control.lesson_sequence import LessonSeries
 from raftviz.ui.teaching.lessons.control.links import follow_link
 from raftviz.ui.teaching.lessons.control.move_undo import MoveUndo
@@ -54,6 +55,7 @@ STEP_BEGINS_AGAIN = (
     "This lesson has changed since you were last here, so you'll start this step over."
 )
 PLACE_IS_GONE = "This lesson has changed, so you can't continue exactly where you left off."
+UNTRIED_FIX = "You haven't tried step {number}, “{title}”, yet. You can go back to it at any time."
 LINKED_STEP_IS_GONE = (
     "That link points to a step that's no longer in the lesson. Here's the step that replaced it."
 )
@@ -83,8 +85,9 @@ class LessonController(QObject):
         self.tasks = TaskWatcher(context.controller, active, lambda: self.is_homework)
         self.reloader = FileReloader(active)
         self.side_trips = SideTrips(context, active)
+        self.fixes = FixController(context, active)
         self.moves = MoveUndo(context.controller, active, self.side_trips)
-        self.steps = StepController(context, active, self.progress, self.side_trips)
+        self.steps = StepController(context, active, self.progress, self.side_trips, self.fixes)
         self.audience = Audience(self)
         self.stand_in_name = uuid4().hex
         """Determines the order of the answers to a teacher's questions if the student has no name."""
@@ -104,6 +107,7 @@ class LessonController(QObject):
             self.reloader.failed,
             self.audience.changed,
             self.side_trips.changed,
+            self.fixes.changed,
         ):
             signal.connect(self.changed)
 
@@ -316,8 +320,20 @@ class LessonController(QObject):
             for passed in left.passed_over:
                 if passed in ids[: self.run.number]:
                     self.progress.store.step_done(lesson.name, passed)
+        if at is None:
+            notices += self._untried_fixes(lesson)
         if notices:
             self.active.show_notice(" ".join(notices))
+
+    def _untried_fixes(self, lesson: "Lesson") -> list[str]:
+        """Offer each unfinished ``{fix}`` before the student's place, such as one that an update has added."""
+        done = self.progress.store.progress_in(lesson.ids).steps
+        earlier = lesson.steps[: self.run.number if self.run else 0]
+        return [
+            UNTRIED_FIX.format(number=number, title=step.title)
+            for number, step in enumerate(earlier, 1)
+            if step.fix and step.id not in done
+        ]
 
     def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
         """Return the index of the step at which the student continues if the moves are lost."""

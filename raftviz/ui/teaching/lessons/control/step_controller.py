@@ -13,6 +13,7 @@ from raftviz.ui.base.widgets.answer_forms import SelectedAnswer
 from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+from raftviz.ui.teaching.lessons.control.fix_controller import FixController
 from raftviz.ui.teaching.lessons.control.homework_step import first_value, open_steps
 from raftviz.ui.teaching.lessons.control.losses import Loss, loss_dialog
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
@@ -66,12 +67,13 @@ class StepController(QObject):
         active: ActiveLesson,
         progress: ProgressRecorder,
         side_trips: SideTrips,
+        fixes: FixController,
     ) -> None:
         """Begin with the behavior for a single student. Homework and slides replace the stored functions."""
         super().__init__(active)
         self._context, self._controller = context, context.controller
         self._active, self._progress = active, progress
-        self._side_trips = side_trips
+        self._side_trips, self._fixes = side_trips, fixes
         self.confirm_loss: Callable[[Loss, set[int], Callable[[], None]], None] = (
             lambda loss, _steps, go_on: self.ask_about(loss, go_on, costs_points=False)
         )
@@ -345,7 +347,8 @@ class StepController(QObject):
 
         def move(run: "LessonRun") -> None:
             run.go(number)
-            if run.current.is_skipped and number in self._open_steps(run):
+            is_open = number in self._open_steps(run) or (run.current.step.fix and not run.is_slide)
+            if run.current.is_skipped and is_open:
                 run.reset()
 
         if self._run is not None and 0 <= number < len(self._run.lesson.steps):
@@ -377,6 +380,9 @@ class StepController(QObject):
         """
         if self._run is not None and self._run.lesson.is_test:
             self._controller.show_status("You can't see solutions in a test.")
+            return
+        if self._run is not None and self._run.current.step.fix and not self._run.is_slide:
+            self._fixes.show_me()
             return
         tasks = self._run.current.open_measurements if self._run else {}
         if self._run is not None and tasks and not self._run.current.slider_task:

@@ -1,0 +1,85 @@
+"""The cards of a ``{fix}``: its rules, the trial of one rule, and the rule that has held."""
+
+from functools import partial
+
+from PySide6.QtWidgets import QLabel, QWidget
+
+from raftviz.teaching.lessons.model.fixes import RuleOption
+from raftviz.teaching.lessons.running.rule_trials import FixTrials, RuleOutcome
+from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.base.widgets.answer_forms import choice_button
+from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
+from raftviz.ui.teaching.decisions.cards import verdict_label
+from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard
+from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
+from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, verdict_of
+
+LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
+
+
+def fix_cards(run: LessonRun, lessons: LessonController) -> list[QWidget]:
+    """Return the widgets that stand for the step's ``{fix}`` between two trials."""
+    fixes = lessons.fixes
+    cards: list[QWidget] = [text_label(fixes.fault, tone="broken")] if fixes.fault else []
+    if trials := fixes.trials:
+        cards.append(HeldCard(trials) if run.current.is_done else FixCard(trials, run, lessons))
+    return cards
+
+
+def _rule_label(option: RuleOption, *, has_held: bool = False) -> QLabel:
+    return verdict_label(f"Rule: {option.text}", is_right=has_held or None)
+
+
+class FixCard(QuestionCard):
+    """Lists the rules, and marks those that the student has tried. A click tries a rule."""
+
+    def __init__(self, trials: FixTrials, run: LessonRun, lessons: LessonController) -> None:
+        super().__init__("")
+        self.remove_box()
+        self.note = text_label(
+            OWN_ATTACK if trials.attack.is_own else SOLUTIONS_ATTACK,
+            tone="accent",
+            scale=READING_SCALE,
+        )
+        self.add(self.note, text_label(trials.fix.question, scale=TASK_SCALE, bold=True))
+        self.buttons: list[WrappingButton] = []
+        self.marks: dict[int, QLabel] = {}
+        for at, option in enumerate(trials.fix.options):
+            button = choice_button(option.text)
+            button.clicked.connect(partial(lessons.fixes.choose, at))
+            self.buttons.append(button)
+            self.add(button)
+            if at in run.current.tried_rules:
+                verdict = verdict_of(trials.of(at).outcome, trials.attack)
+                button.setAccessibleDescription(verdict)
+                self.marks[at] = mark = text_label(f"✗ {verdict}", tone="broken")
+                mark.setContentsMargins(14, 0, 0, 2)
+                self.add(mark)
+
+
+class TrialCard(StepCard):
+    """Repeats the chosen rule, and tells the story on the stage."""
+
+    def __init__(self, lessons: LessonController) -> None:
+        fixes = lessons.fixes
+        assert fixes.player is not None
+        text = LET_RAFTVIZ_ATTACK if fixes.awaits_counter else TRY_ANOTHER
+        self.view = OutcomeCard(fixes.player, lessons.outline, fixes.go_on, go_on_text=text)
+        super().__init__("", _rule_label(fixes.trial.option), self.view)
+        self.remove_box()
+
+
+class HeldCard(StepCard):
+    """Says that the rule has held. The lesson's text below it names the rule."""
+
+    def __init__(self, trials: FixTrials) -> None:
+        fix = trials.fix
+        super().__init__(
+            "",
+            _rule_label(fix.rafts_option, has_held=True),
+            text_label(fix.failed, tone="good", scale=TASK_SCALE, bold=True),
+            text_label(verdict_of(RuleOutcome.HOLDS, trials.attack), scale=PROSE_SCALE),
+        )
+        self.remove_box()

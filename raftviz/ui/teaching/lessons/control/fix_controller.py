@@ -1,0 +1,161 @@
+"""Shows the attack of a ``{fix}`` and the trials of its rules, while the lesson's own cluster waits."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QObject, Qt, Signal
+
+from raftviz.system.input_errors import ScriptError
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
+
+if TYPE_CHECKING:
+    from raftviz.core.session.session import Session
+    from raftviz.teaching.lessons.running.rule_trials import FixTrials, RuleTrial
+    from raftviz.teaching.lessons.running.runner import LessonRun
+    from raftviz.ui.stories.player import StoryPlayer
+    from raftviz.ui.stories.story import SideStory
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+
+class FixController(QObject):
+    """Between two trials, the stage rests at the end of the attack, or of its replay under Raft's rule."""
+
+    changed = Signal()
+    """Emitted when a story begins or ends."""
+
+    def __init__(self, context: AppContext, active: ActiveLesson) -> None:
+        super().__init__(active)
+        self._context, self._controller, self._active = context, context.controller, active
+        self.trials: FixTrials | None = None
+        """The rules of the current step with their attack, or None if it has no ``{fix}``."""
+        self.fault = ""
+        """Why the current step's ``{fix}`` doesn't work, or an empty text."""
+        self.player: StoryPlayer | None = None
+        self._chosen = 0
+        self._has_countered = False
+        self._resting: Session | None = None
+        active.changed.connect(self._rest)
+        # Another story can cover the stage for a while, and then uncovers the lesson's cluster.
+        self._controller.state_changed.connect(self._rest, Qt.ConnectionType.QueuedConnection)
+        active.view.step_left.connect(self._leave)
+        active.closed.connect(self._leave)
+
+    @property
+    def _run(self) -> "LessonRun":
+        assert self._active.run is not None
+        return self._active.run
+
+    @property
+    def trial(self) -> "RuleTrial":
+        """The trial of the rule that was chosen last."""
+        assert self.trials is not None
+        return self.trials.of(self._chosen)
+
+    @property
+    def awaits_counter(self) -> bool:
+        """Whether raftviz's own attack follows the story on the stage."""
+        return self.trial.counter is not None and not self._has_countered
+
+    def _rest(self) -> None:
+        run = self._active.run
+        if run is None or run.is_slide or run.current.step.fix is None:
+            return
+        if self.fault and self.trials is None:  # There's no attack to show.
+            return
+        if self.player is None and self._controller.session is run.session:
+            try:
+                self._resting = self._resting_run(run)
+            except ScriptError as error:
+                self._report(error)
+            else:
+                self._controller.show_aside(self._resting)
+
+    def _resting_run(self, run: "LessonRun") -> "Session":
+        from raftviz.teaching.lessons.running.rule_trials import FixTrials
+        from raftviz.ui.teaching.lessons.control.fix_stories import attack_at_end, run_at_end
+
+        self.trials = trials = self.trials or FixTrials(run)
+        if run.current.is_done:
+            return run_at_end(trials.of(trials.rafts).replay, run.session)
+        return attack_at_end(trials.attack, run.session)
+
+    def _report(self, error: ScriptError) -> None:
+        self.fault = with_full_stop(f"There's an error in this step: {error}")
+        self.changed.emit()
+
+    def choose(self, option: int) -> None:
+        """Replay the attack under the rule with this index."""
+        from raftviz.ui.teaching.lessons.control.fix_stories import replay_story
+
+        assert self.trials is not None
+        try:
+            trial = self.trials.of(option)
+        except ScriptError as error:
+            self._report(error)
+            return
+        self._run.passages.close()
+        self._chosen, self._has_countered, self.fault = option, False, ""
+        self._play(replay_story(trial, self.trials.attack, self._run.session))
+
+    def show_me(self) -> None:
+        """Play Raft's rule. A step without an attack to replay is simply finished."""
+        if self.trials is not None:
+            self.choose(self.trials.rafts)
+        else:
+            self._run.blocks.finish_fix()
+            self._active.update()
+
+    def go_on(self) -> None:
+        """After a story, let raftviz attack if it's its turn, or else return to the rules."""
+        from raftviz.ui.teaching.lessons.control.fix_stories import counter_story
+
+        if self.awaits_counter:
+            self._has_countered = True
+            self._play(counter_story(self.trial, self._run.session))
+        else:
+            self._end_story()
+
+    def _play(self, story: "SideStory") -> None:
+        from raftviz.ui.stories.player import StoryPlayer
+
+        with self._context.batch():
+            self._close_player()
+            self.player = player = StoryPlayer(self._context, self, "Back to the rules")
+            player.load(story)
+            player.show()
+            player.changed.connect(self._follow_story)
+            self.changed.emit()
+        player.play()
+
+    def _follow_story(self) -> None:
+        if (player := self.player) is None:
+            return
+        if not player.is_on_stage:
+            self._end_story()
+        elif player.rests_at_end and self.trial.option.is_rafts:
+            self._run.blocks.finish_fix()
+            self._end_story()
+        elif player.rests_at_end and not self.awaits_counter:
+            self._run.current.tried_rules |= {self._chosen}
+            self._active.save_place()
+
+    def _end_story(self) -> None:
+        with self._context.batch():
+            self._close_player()
+            if (run := self._active.run) and run.session is self._controller.own_session:
+                self._active.update()
+
+    def _close_player(self) -> None:
+        player, self.player = self.player, None
+        if player is not None:
+            player.changed.disconnect(self._follow_story)
+            player.close()
+
+    def _leave(self) -> None:
+        self._close_player()
+        if self._controller.session is self._resting:
+            self._controller.leave_aside()
+        self.trials, self._resting, self.fault = None, None, ""

@@ -1,0 +1,96 @@
+"""Prepares what the stage shows in a ``{fix}``, and has the words for its outcomes. This module needs no Qt."""
+
+import attrs
+
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.details import Details
+from raftviz.core.sim.secrecy.sources import of_story
+from raftviz.system.plurals import counted
+from raftviz.teaching.lessons.running.attacks import Attack
+from raftviz.teaching.lessons.running.rule_trials import PlayedAttack, RuleOutcome, RuleTrial
+from raftviz.ui.stage.model.cards.figures import still_table
+from raftviz.ui.stories.ending_diagrams import WITH_YOUR_RULE, scope_of
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import RunEnding, SideStory, stopped_at_harm
+
+OWN_ATTACK = "This is how your attack ended."
+SOLUTIONS_ATTACK = "You have no attack of your own here, so we'll use the lesson's."
+
+_TELLING: Details = frozenset({"bugs", "majorities"})
+"""Only wrong rules would get the badge for bugs, and only Raft's rule the overlapping majorities."""
+
+_VERDICTS = {
+    RuleOutcome.HARM: "{Whose} attack still works.",
+    RuleOutcome.COUNTERED: "It stops {whose} attack, but not raftviz's.",
+    RuleOutcome.STUCK: "It's safe, but the cluster gets stuck.",
+    RuleOutcome.HOLDS: "{Whose} attack fails, and raftviz can't break this rule either.",
+}
+
+
+def _about(attack: Attack, sentence: str) -> str:
+    whose = "your" if attack.is_own else "the lesson's"
+    return sentence.format(whose=whose, Whose=whose.capitalize())
+
+
+def verdict_of(outcome: RuleOutcome, attack: Attack) -> str:
+    """Return the sentence with which a tried rule is marked."""
+    return _about(attack, _VERDICTS[outcome])
+
+
+def attack_at_end(attack: Attack, home: Session) -> ContinuationSession:
+    """Return the attack as it was made, under the lesson's bug, after its last move."""
+    branch, end = attack.end.branch, attack.end.count
+    counts = sorted({*branch.act_numbers(attack.prepared, end)}) or [attack.prepared]
+    stops = tuple(Cursor(branch, count, branch.time_at(count)) for count in (*counts, end))
+    return run_at_end(
+        PlayedAttack(attack.run.session.checker, stops, ("",) * len(counts), ""), home, is_harm=True
+    )
+
+
+def run_at_end(
+    played: PlayedAttack, home: Session, withheld: Details = frozenset(), *, is_harm: bool = False
+) -> ContinuationSession:
+    """Return a run after its last move, with the other details that the lesson's session ``home`` shows."""
+    known = of_story(home.spoilers.secrecy)
+    secrecy = attrs.evolve(
+        known, details=known.details - withheld, withheld=known.withheld | withheld
+    )
+    run = ContinuationSession(played.checker, played.stops, played.texts, secrecy)
+    run.title = home.title
+    if is_harm:
+        run.harms += tuple(violation.property for violation in played.violations[-1:])
+    run.finish(-1)
+    return run
+
+
+def replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
+    """Return the story in which the attack meets the chosen rule."""
+    is_harm = trial.outcome is RuleOutcome.HARM
+    run = run_at_end(trial.replay, home, _TELLING, is_harm=is_harm)
+    opening = _about(attack, "{Whose} attack, with this rule:")
+    if is_harm:
+        cause = f"{verdict_of(trial.outcome, attack)} {trial.option.because}"
+        return _story(run, opening, trial.replay.ending, cause, "broken")
+    cause = _about(attack, "{Whose} attack fails. But does this rule work in every run?")
+    return _story(run, opening, trial.replay.ending, cause, "good")
+
+
+def counter_story(trial: RuleTrial, home: Session) -> SideStory:
+    """Return the story in which raftviz refutes a rule that has stopped the attack."""
+    assert trial.counter is not None
+    run, ending = run_at_end(trial.counter, home, _TELLING, is_harm=True), trial.counter.ending
+    servers = counted(len(run.moment.servers), "server")
+    opening = f"raftviz's attack, in another cluster with {servers}:"
+    if trial.outcome is RuleOutcome.STUCK:
+        ending = f"Safe, but stuck. {ending}"
+    return _story(run, opening, ending, trial.option.because, "broken")
+
+
+def _story(
+    run: ContinuationSession, opening: str, outcome: str, cause: str, tone: str
+) -> SideStory:
+    ending = RunEnding(WITH_YOUR_RULE, still_table(run), outcome, tone, scope_of(run))
+    run.rewind()
+    story = SideStory(run, opening, outcome, (ending,), has_premise=True, cause=cause)
+    return stopped_at_harm(story)

@@ -1,0 +1,181 @@
+"""The step of a ``{fix}`` in the window."""
+
+import pytest
+from PySide6.QtWidgets import QApplication
+
+from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.session import Session
+from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.rule_trials import RuleOutcome
+from raftviz.ui.teaching.decisions.missing_rule import MissingRule
+from raftviz.ui.teaching.lessons.cards.fix_cards import (
+    LET_RAFTVIZ_ATTACK,
+    TRY_ANOTHER,
+    FixCard,
+    TrialCard,
+)
+from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, verdict_of
+from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, OTHERS, RAFTS, VETO
+from tests.teaching.lessons.sample_lessons import lesson_file
+from tests.ui.teaching.lessons.lesson_panel import click, panel, play, reopen, words
+from tests.ui.user import Person
+
+pytestmark = pytest.mark.slow
+
+NAMING = "Raft's rule"
+
+
+class Fixer:
+    """A student in the sample lesson."""
+
+    def __init__(self, person: Person, path: str) -> None:
+        self.person, self.lessons = person, person.window.lessons
+        self.lessons.progress.store = ProgressStore()
+        self.lessons.resume(path)
+        self.place = panel(person)
+
+    def attack(self, *moves: str) -> None:
+        for move in moves:
+            self.person.window.controller.dispatch(act_from_text(move, 5))
+            play(self.person)
+
+    def go_to_fix(self) -> None:
+        if self.lessons.run.current.is_done:
+            self.lessons.steps.next()
+        self.lessons.steps.go(FIX_STEP)
+
+    @property
+    def rules(self) -> FixCard:
+        return next(card for card in self.place.findChildren(FixCard) if card.isVisible())
+
+    @property
+    def story(self):
+        return next(card for card in self.place.findChildren(TrialCard) if card.isVisible()).view
+
+    @property
+    def leaders(self) -> set[int]:
+        hosts = self.person.session.moment.state.hosts.values()
+        return {host.id for host in hosts if type(host.server.role).__name__ == "Leader"}
+
+    def press(self, button) -> None:
+        click(button)
+        play(self.person)
+        QApplication.processEvents()
+
+    def choose(self, option: int) -> None:
+        self.press(self.rules.buttons[option])
+
+
+@pytest.fixture
+def attacker(shared_window, tmp_path) -> Fixer:
+    person = shared_window.open(Session.of_settings(Settings()))
+    return Fixer(person, lesson_file(tmp_path, BODY, HEAD))
+
+
+@pytest.fixture
+def student(attacker: Fixer) -> Fixer:
+    attacker.attack("elect S4 with S3 S5")
+    attacker.go_to_fix()
+    return attacker
+
+
+def test_the_step_shows_the_end_of_the_students_attack(student):
+    assert (student.leaders, student.rules.note.text()) == ({1, 4}, OWN_ATTACK)
+
+
+def test_without_an_own_attack_the_step_says_that_it_shows_the_solution(attacker):
+    attacker.go_to_fix()
+    assert (attacker.leaders, attacker.rules.note.text()) == ({1, 5}, SOLUTIONS_ATTACK)
+
+
+def test_a_move_that_was_undone_is_no_part_of_the_attack(attacker):
+    attacker.attack("crash S2")
+    attacker.lessons.moves.undo()
+    attacker.attack("elect S4 with S3 S5")
+    attacker.go_to_fix()
+    attacker.choose(VETO)
+    assert attacker.person.state.hosts[2].is_up
+
+
+def test_a_rule_under_which_the_attack_works_ends_at_the_harm(student):
+    student.choose(VETO)
+    assert (student.leaders, student.story.main.text()) == ({1, 4}, TRY_ANOTHER)
+
+
+@pytest.mark.parametrize("option", [OTHERS, FOREVER])
+def test_raftviz_attacks_a_rule_that_has_stopped_the_student(student, option):
+    student.choose(option)
+    assert (student.leaders, student.story.main.text()) == ({1}, LET_RAFTVIZ_ATTACK)
+    student.press(student.story.main)
+    assert len(student.person.state.hosts) == 3
+    assert student.story.cause.text() == student.lessons.fixes.trial.option.because
+
+
+def test_a_tried_rule_keeps_its_mark_when_the_lesson_resumes(student):
+    student.choose(VETO)
+    student.press(student.story.main)
+    reopen(student.lessons)
+    verdict = verdict_of(RuleOutcome.HARM, student.lessons.fixes.trials.attack)
+    assert {at: mark.text() for at, mark in student.rules.marks.items()} == {VETO: f"✗ {verdict}"}
+    assert student.leaders == {1, 4}
+
+
+def test_escape_returns_to_the_attack_and_marks_no_unrefuted_rule(student):
+    student.choose(OTHERS)
+    student.person.press("Esc")
+    assert (student.leaders, student.rules.marks) == ({1, 4}, {})
+
+
+def test_the_lesson_names_the_rule_only_after_it_has_held(student):
+    assert NAMING not in words(student.place)
+    click(student.rules.buttons[RAFTS])
+    assert not student.lessons.run.current.is_done
+    play(student.person)
+    QApplication.processEvents()
+    assert NAMING in words(student.place)
+    assert student.place.buttons.on.isEnabled()
+
+
+def test_show_me_plays_rafts_rule(student):
+    student.press(student.place.buttons.show_me)
+    assert (student.lessons.run.current.is_done, student.leaders) == (True, {1})
+
+
+def test_the_next_step_continues_the_lessons_own_cluster(student):
+    before = student.lessons.run.session.moment.state.hosts
+    student.choose(RAFTS)
+    student.press(student.place.buttons.on)
+    assert student.person.session is student.lessons.run.session
+    assert student.person.state.hosts == before
+
+
+@pytest.mark.parametrize("option", [VETO, OTHERS, FOREVER, RAFTS])
+def test_no_rule_plays_with_a_badge_or_with_majorities(student, option):
+    click(student.rules.buttons[option])
+    assert {"bugs", "majorities"} <= student.person.session.moment.secrecy.withheld
+
+
+def test_the_attack_does_not_end_with_the_missing_rule(attacker):
+    attacker.attack("elect S4 with S3 S5")
+    assert attacker.lessons.run.current.is_done
+    assert not attacker.place.findChildren(MissingRule)
+
+
+def test_closing_the_lesson_uncovers_its_cluster(student):
+    session = student.lessons.run.session
+    click(student.rules.buttons[OTHERS])
+    student.lessons.close()
+    QApplication.processEvents()
+    assert student.person.session is session
+
+
+def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):
+    person = shared_window.open(Session.of_settings(Settings()))
+    body = BODY.replace("vote_never_reset", "wins: votes > servers / 2")
+    student = Fixer(person, lesson_file(tmp_path, body, HEAD))
+    student.go_to_fix()
+    student.choose(FOREVER)
+    assert "no stored run" in words(student.place)
+    student.choose(RAFTS)
+    assert (student.lessons.run.current.is_done, student.leaders) == (True, {1})
