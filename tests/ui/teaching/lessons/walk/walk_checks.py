@@ -113,10 +113,17 @@ class OnlyTheColumnSpeaks(WalkCheck):
 
 
 class WrongRuleIsAnnounced(WalkCheck):
-    """In cases and bug hunts, the wrong rule is the question. A challenge can state it above its moves."""
+    """In cases and bug hunts, the wrong rule is the question. A challenge can state it above its moves.
+
+    While a ``{fix}`` tries a rule, a badge would tell that it isn't Raft's.
+    """
 
     def at_rest(self, _picture):
         lesson, stage = self.walk.lesson, self.window.stage
+        if self.window.lessons.fixes.player:
+            if stage._state.backdrop.bug_words:
+                yield "a badge gives away that the chosen rule is wrong"
+            return
         if lesson.hides_bug or lesson.wrong_rule or not stage.isVisible():
             return
         moment, step = stage._state.moment, self.window.lessons.run.current.step
