@@ -55,9 +55,10 @@ class StepView {
     this.later = button("button.later", links.later, "Answer later");
     const back = Object.assign(button("button", links.back, "Back"), { disabled: !links.back });
     const lesson = element("section.card.lesson", this.textCard, this.sentence, element("div.row", back, this.later, this.main));
-    $("main").replaceChildren(...(this.parts[0].rest || isCase ? [this.stage.node, lesson] : [lesson]));
+    $("main").replaceChildren(...(this.parts[0].rest || isCase || this.parts[0].fix ? [this.stage.node, lesson] : [lesson]));
     const answered = this.parts.findLastIndex((part) => this.answerTo(part) !== undefined);
     if (isCase) this.showCase();
+    else if (this.parts[0].fix) this.showFix();
     else if (answered < 0) this.open(0);
     else this.play(answered, false);
   }
@@ -74,6 +75,16 @@ class StepView {
     const onAccusation = (value) => store.answer(student, question.key, value);
     const page = { before, after: later.flatMap((part) => part.texts), show, onAccusation };
     new CaseView(this.stage, question, store.caseProgress(student, question.key), page).show();
+  }
+
+  /** A {fix} gives no points, so the student can always go on. */
+  showFix() {
+    const [{ fix, texts: before }, ...later] = this.parts;
+    const show = (column, hasHeld) => {
+      this.showColumn(column, "", proofLines([...this.earlierProof, ...(hasHeld ? this.step.proof : [])]));
+      this.offer(this.links.nextText, this.links.next);
+    };
+    new FixView(this.stage, fix, { before, after: later.flatMap((part) => part.texts), show }).show();
   }
 
   answerTo({ question }) {

@@ -714,16 +714,17 @@
     main.focus({ preventScroll: true });
   }
 
-  /** A case replaces the run of its step. */
-  function showCase() {
+  /** A case or a {fix} replaces the run of its step. */
+  function showOwnView() {
     const text = element("div");
-    ownStage = new PictureStage(element("section.card.own-stage"));
+    ownStage = new PictureStage(element("section.card.own-stage"), !slide.case);
     $("main").replaceChildren(ownStage.node, element("section.card.own-column", text));
     const show = (column, isSolved) => {
       slide.isFinished = isSolved;
       text.replaceChildren(column, proofSoFar());
     };
-    new CaseView(ownStage, slide.case, (slide.progress ??= { tries: [] }), { ...slide.case, show }).show();
+    if (slide.fix) new FixView(ownStage, slide.fix, { ...slide.fix, show }).show();
+    else new CaseView(ownStage, slide.case, (slide.progress ??= { tries: [] }), { ...slide.case, show }).show();
   }
 
   function questionCard(passage) {
@@ -1109,7 +1110,7 @@
     moveTo(0, only, 0);
     showStory();
     resize();
-    if (slide.case) showCase();
+    if (slide.case || slide.fix) showOwnView();
     else if (question() && unseenStory(question())) playOwnStory(question());
   }
 
@@ -1165,11 +1166,11 @@
   showPage();
   open(0);
   onresize = resize;
-  darkness.onchange = () => (slide.case ? showSlide(slide) : resize());
+  darkness.onchange = () => (slide.case || slide.fix ? showSlide(slide) : resize());
   // A frame, as in a notebook, can get its first size after this script has run. Chromium then sends no resize event.
   if (!$("page").clientWidth) {
     const observer = new ResizeObserver(() => $("page").clientWidth && (observer.disconnect(), resize()));
     observer.observe($("page"));
   }
-  if (!slide.passages.length && !slide.case && !stillness.matches && !forkHere()) play();
+  if (!slide.passages.length && !ownStage && !stillness.matches && !forkHere()) play();
 })();

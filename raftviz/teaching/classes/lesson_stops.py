@@ -20,6 +20,7 @@ from raftviz.teaching.classes.stop_choices import read_choices, unknown_stops
 from raftviz.teaching.classes.stop_names import PAUSE, named_stops
 from raftviz.teaching.lessons.library.source import LessonSource, LessonText, errors_of
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.running.attacks import attack_in, solution_attack
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import (
@@ -115,7 +116,9 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
     """Solve the steps. Yield the new stops at each question, answer and ``{play}``, and at the end of each step."""
     session, run.is_slide = run.session, True
     for _ in begin_steps(run, steps):
-        yield [Stop(session.cursor, run.state)]
+        first = session.cursor
+        yield [Stop(_first_picture(run), run.state)]
+        session.restore_cursor(first)
         passed: list[WalkPosition] = []
         for part in walk_step(run):
             passed = [*passed[:-1], *part.positions]
@@ -138,6 +141,16 @@ def _lesson_stops(run: LessonRun, steps: range) -> Iterator[list[Stop]]:
                 continue  # A slide plays all tasks that follow each other together.
             session.restore_cursor(end.cursor)
             passed = []
+
+
+def _first_picture(run: LessonRun) -> Cursor:
+    """Return the position that the class sees when a step begins. A ``{fix}`` shows how its attack ended."""
+    if (fix := run.current.open_fix) is None:
+        return run.session.cursor
+    attack = attack_in(run, solution_attack(run.lesson, fix).number)
+    assert attack is not None
+    end = attack.end
+    return Cursor(end.branch, end.count, end.time_us)
 
 
 def _at_answer(part: StepPart) -> WalkPosition:

@@ -14,7 +14,7 @@ import attrs
 
 from raftviz.system.wide_text import SENTENCE_END, width_in_letters
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
-from raftviz.teaching.lessons.markup.markdown import markdown, text_of
+from raftviz.teaching.lessons.markup.markdown import as_markdown, markdown, text_of
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.blocks import (
     Block,
@@ -25,6 +25,7 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
@@ -88,6 +89,11 @@ class SlideText:
             return None
         block = self.step.block_at(self.question)
         return block if isinstance(block, Question) else None
+
+    @property
+    def open_fix(self) -> Fix | None:
+        """The ``{fix}`` whose rules are beside the picture."""
+        return self.step.open_fix if self.step else None
 
     @property
     def is_beside(self) -> bool:
@@ -186,11 +192,27 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     step = slide.run.current if slide.run else None
     if stop and stop.state:
         step = stop.state.current
+    if step and step.step.fix:
+        return _text_of_fix(slide, stop, step, step.step.fix)
     text = attrs.evolve(_text(slide, stop, step), step=step)
     if step and step.case:  # The moves need a large picture, so the column stays narrow.
         is_vote = step.question is not None and text.move is None
         return attrs.evolve(text, hides_picture=is_vote or any(map(_is_code, text.blocks)))
     return attrs.evolve(text, hides_picture=bool(text.asked and text.asked.about_bug == "code"))
+
+
+def _text_of_fix(
+    slide: PreparedSlide, stop: Stop | None, step: StepProgress, fix: Fix
+) -> SlideText:
+    """Return the rules, or the text that names Raft's rule. The slide's own run has no picture of that rule."""
+    sentence = slide.sentences_at(stop) if stop else ""
+    at = step.step.blocks.index(fix)
+    if step.open_fix:
+        blocks = () if sentence else tuple(_new_blocks(step, None))
+        return SlideText("", sentence, blocks, at, explains=True, step=step)
+    held = Prose(fix.line, f"**✓ {as_markdown(fix.rafts_option.text)}**")
+    blocks = () if sentence else (held, *_new_blocks(step, attrs.evolve(step, block_index=at)))
+    return SlideText("", sentence, blocks, hides_picture=True, step=step)
 
 
 def _needs_column(text: SlideText) -> bool:

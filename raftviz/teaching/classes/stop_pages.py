@@ -242,6 +242,9 @@ def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Ite
     page = attrs.evolve(page, sides=_unmarked(page.sides))
     if step.case and question:
         yield _case_page(page, step, step.case, texts)
+    elif open_fix := step.open_fix:
+        rules = tuple(option.text for option in open_fix.options)
+        yield attrs.evolve(page.with_prose(*texts), question=on_paper(open_fix), choices=rules)
     elif question is not None:
         yield _question_page(page, question, servers, texts)
     elif texts and (is_history or page.has_diagram or not step.step.all(Task)):

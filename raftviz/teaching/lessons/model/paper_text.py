@@ -1,6 +1,7 @@
 """The texts of a lesson for handouts, slides and pages. Only the author's marks change them."""
 
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, Prose, Task
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.questions import Question
 
 
@@ -13,7 +14,7 @@ def on_paper(block: Block) -> str:
             return block.text
         case Task() | PlayedAction():
             return block.sentence
-        case Question():
+        case Question() | Fix():
             return block.question
     return ""
 

@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.history import Moment
+from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -34,7 +35,7 @@ class Attack:
 def attack_for(run: LessonRun, fix: Fix) -> Attack:
     """Return the student's own attack, or the solution's if there's none. Raises ScriptError."""
     solved = solution_attack(run.lesson, fix)
-    own = _attack_in(run, solved.number)
+    own = attack_in(run, solved.number)
     return own if own and own.is_own else solved
 
 
@@ -47,15 +48,18 @@ def solution_attack(lesson: Lesson, fix: Fix) -> Attack:
     else:
         candidates = range(next(at for at, step in enumerate(lesson.steps) if step.fix is fix))
     run.go(candidates.stop)
+    run.session.history.hidden_variants = frozenset(
+        VARIANTS
+    )  # The bug's title would state the rule.
     for number in reversed(candidates):
-        if attack := _attack_in(run, number):
+        if attack := attack_in(run, number):
             return attack
     steps = f"the step “{fix.attack}” isn't" if fix.attack else "no earlier step is"
     message = f"“{{fix}}” has no attack to replay: {steps} won under a bug; add “variant-on” before its task"
     raise ScriptError(message, fix.line, 1)
 
 
-def _attack_in(run: LessonRun, number: int) -> Attack | None:
+def attack_in(run: LessonRun, number: int) -> Attack | None:
     """Return the last win of a step, if all its tasks are finished and a bug was enabled."""
     step = run.steps.get(number)
     if step is None or len(step.done_tasks) < len(step.step.tasks):

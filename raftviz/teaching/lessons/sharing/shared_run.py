@@ -33,10 +33,12 @@ from raftviz.teaching.lessons.model.blocks import (
     SliderTask,
     Task,
 )
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.pointing import without_answers
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Option, Question
+from raftviz.teaching.lessons.running.attacks import Attack, solution_attack
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import StepPart, walk
 from raftviz.teaching.lessons.running.step_diagrams import step_diagram
@@ -132,7 +134,20 @@ class PlayedWork:
         return "\n\n".join(map(block_text, self.blocks))
 
 
-RunPassage = str | Prediction | PlayedWork
+@attrs.frozen
+class OfferedRules:
+    """The rules of a ``{fix}``, which readers try against the solution's attack."""
+
+    fix: Fix
+    attack: Attack
+
+    @property
+    def text(self) -> str:
+        """The question and the rules."""
+        return " ".join([self.fix.question, *(option.text for option in self.fix.options)])
+
+
+RunPassage = str | Prediction | PlayedWork | OfferedRules
 
 
 @attrs.frozen
@@ -312,7 +327,7 @@ def shared_step(lesson: Lesson, number: int, level: Details = USUAL_DETAILS) -> 
     return SharedRun(
         step.title if step.study and step.title == lesson.title else f"{lead} {step.title}",
         (Stretch(run.session, _on_last_branch(start, end), end),),
-        (*omission_texts(step, _OWN_PANELS), *_step_passages(parts, end, is_test=lesson.is_test)),
+        (*omission_texts(step, _OWN_PANELS), *_step_passages(lesson, parts, end)),
         lesson.pictures,
         shows_notes=False,
         secrecy=without_answers(run.secrecy, step.predictions),
@@ -357,17 +372,17 @@ def _on_last_branch(position: Cursor, end: Cursor) -> Cursor:
     return Cursor(end.branch, count, min(time_us, end.time_us))
 
 
-def _step_passages(
-    parts: Sequence[StepPart], end: Cursor, *, is_test: bool
-) -> Iterator[RunPassage]:
+def _step_passages(lesson: Lesson, parts: Sequence[StepPart], end: Cursor) -> Iterator[RunPassage]:
     """Yield the passages of a solved step that ends at the position ``end``."""
     for part in parts:
         positions = part.start.cursor, result_position(part), part.end.cursor
         start, result, following = (_on_last_branch(position, end) for position in positions)
         yield from filter(None, map(block_text, narrated_blocks(part)))
         if answer := part.answer:
-            story_start = answer.asked_at if answer.decision and not is_test else None
+            story_start = answer.asked_at if answer.decision and not lesson.is_test else None
             yield Prediction(answer.question, start, result, answer.correct.value, story_start)
+        elif fix := part.start.state.current.open_fix:
+            yield OfferedRules(fix, solution_attack(lesson, fix))
         elif (played := played_blocks(part)) and following.count > start.count:
             yield PlayedWork(tuple(played), start, result, following)
         else:  # Nothing plays, so the texts would fold unread.

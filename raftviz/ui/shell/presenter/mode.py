@@ -109,7 +109,7 @@ class PresenterMode(QObject):
                 self.say(HOW_TO_END if said == LAST_SLIDE else LAST_SLIDE)
             elif show.is_searching:
                 self.say(STILL_SEARCHING)
-            elif show.awaits_vote and is_shown and is_hasty and not is_aside:
+            elif show.hides_answer and is_shown and is_hasty and not is_aside:
                 self.say(TOO_SOON)
             else:
                 show.forward()

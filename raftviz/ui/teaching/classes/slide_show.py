@@ -16,6 +16,7 @@ from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, S
 from raftviz.teaching.classes.slide_pictures import SlidePicture
 from raftviz.teaching.classes.stop_pace import StopPace, clock_haste
 from raftviz.teaching.classes.story_steps import STEP_NAME
+from raftviz.teaching.lessons.model.fixes import RuleOption
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.base.activities import (
     Activities,
@@ -30,6 +31,7 @@ from raftviz.ui.teaching.classes.wrong_answer import (
     PLAYS_STORY,
     WrongAnswerSlot,
     answered_case,
+    open_fix,
     playable_vote,
 )
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -122,6 +124,7 @@ class SlideShow(QObject):
             controller.edited.connect(self._forget_edited),
             self._lessons.steps.answering.connect(self.detours.leave),
             self._lessons.steps.answered_on_slide.connect(self.forward),
+            self._lessons.fixes.chosen_on_slide.connect(self._try_rule),
         ]
 
     def take(self, slides: Sequence[Slide], number: int) -> None:
@@ -230,6 +233,11 @@ class SlideShow(QObject):
         """Whether the slide has an open question, whose answer comes next."""
         run = slide.run if (slide := self.visible_slide) else None
         return bool(run and run.current.question and not run.current.is_before_vote)
+
+    @property
+    def hides_answer(self) -> bool:
+        """Whether going on would give away the answer to a question or a ``{fix}``."""
+        return self.awaits_vote or open_fix(self.visible_slide) is not None
 
     def _is_voting(self) -> bool:
         """Return whether the class sees a question that waits for its vote."""
@@ -484,7 +492,10 @@ class SlideShow(QObject):
         if self._is_playing_freely:
             return "stop playing"
         if self.wrong_answer.is_active:
-            return self.wrong_answer.player.forward_text or "continue the presentation"
+            text = self.wrong_answer.player.forward_text or self.wrong_answer.sequel_text
+            return text or "continue the presentation"
+        if open_fix(self.visible_slide):
+            return "play Raft's rule"
         if self._target is None and self.wrong_answer.planned_on(self.visible_slide):
             return "show what the wrong answer leads to"
         return self._case_text or self._next_stop_text
@@ -545,13 +556,22 @@ class SlideShow(QObject):
             self._arrive(self.shown, self._target)
             if not is_unseen:
                 return
-        if self.wrong_answer.player.forward():
+        if self.wrong_answer.player.forward() or self.wrong_answer.show_sequel():
             return
         if self.wrong_answer.is_active:
             self.wrong_answer.close()
-        elif self._begin_vote() or self.wrong_answer.begin_planned(self.visible_slide):
+        elif (
+            self._begin_vote()
+            or self.wrong_answer.begin_planned(self.visible_slide)
+            or self.wrong_answer.begin_rule(self.visible_slide)
+        ):
             return
         self._move(1)
+
+    def _try_rule(self, rule: RuleOption) -> None:
+        self.pointer.end()
+        self.detours.leave()
+        self.wrong_answer.begin_rule(self.visible_slide, rule)
 
     def next_slide(self) -> None:
         """Show the next slide. In a talk, the end screen comes before the reserve, and after it."""

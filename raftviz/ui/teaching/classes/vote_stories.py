@@ -12,8 +12,11 @@ from raftviz.teaching.classes.class_question import ClassQuestion
 from raftviz.teaching.classes.class_vote import GOES_ON
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slide_text import slide_frame
+from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin
 from raftviz.teaching.lessons.running.answers import answer_prose, belief_text
+from raftviz.teaching.lessons.running.attacks import solution_attack
+from raftviz.teaching.lessons.running.rule_trials import try_rule
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch
@@ -22,6 +25,7 @@ from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_t
 from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_belief_here, of_decision
 from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
+from raftviz.ui.teaching.lessons.control.fix_stories import trial_stories, verdict_of
 
 SEARCHING = "Working out what would happen…"
 OTHER_CLUSTER = "This is a different cluster."
@@ -83,6 +87,17 @@ def comparing_case(slide: PreparedSlide, win: ChangedRuleWin) -> StorySearch:
     yield
     story.run.spoilers.is_slide = True
     return attrs.evolve(story, skips_moves=True)
+
+
+def rule_stories(run: LessonRun, fix: Fix, option: RuleOption) -> list[SideStory]:
+    """Return the stories of a rule. Each ends on its last picture, with its outcome. Raises ScriptError."""
+    attack, stories = solution_attack(run.lesson, fix), []
+    trial = try_rule(fix, option, attack)
+    for story in trial_stories(trial, attack, run.session):
+        story.run.spoilers.is_slide, story.run.turning_stop = True, 0
+        cause = verdict_of(trial.outcome, attack) if option.is_rafts else story.cause
+        stories.append(attrs.evolve(story, outcome=f"{story.outcome} {cause}", endings=None))
+    return stories
 
 
 def _numbered(number: int, text: Text) -> Phrase:

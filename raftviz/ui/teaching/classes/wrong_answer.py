@@ -2,18 +2,21 @@
 
 A plan can leave this choice to the teacher.
 The slide waits at its stop meanwhile. So its stops, exports and votes do not depend on these stories.
-After the answer to a case, the same place compares its moves with Raft.
+After the answer to a case, the same place compares its moves with Raft. At a ``{fix}``, it plays a rule.
 """
 
 from PySide6.QtCore import QObject, Signal
 
+from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_question import ClassQuestion, asked_question
 from raftviz.teaching.classes.class_vote import WrongVote
 from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.classes.slide_text import slide_text
+from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin, solved_case
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.story import SideStory
@@ -22,6 +25,7 @@ from raftviz.ui.teaching.classes.vote_stories import (
     comparing_case,
     endings_of_answer,
     planned_story,
+    rule_stories,
 )
 from raftviz.ui.teaching.classes.what_if.detours import BACK
 
@@ -59,6 +63,16 @@ def answered_case(slide: PreparedSlide | None) -> ChangedRuleWin | None:
     return win if slide_text(slide, slide.current_stop).shows_case else None
 
 
+def open_fix(slide: PreparedSlide | None) -> Fix | None:
+    """Return the ``{fix}`` whose rules the class sees, or None."""
+    return slide.run.current.open_fix if slide and slide.run else None
+
+
+def _prepared(story: SideStory) -> StorySearch:
+    yield
+    return story
+
+
 class WrongAnswerSlot(QObject):
     """The place between two stops of a slide at which ``player`` tells the story of a wrong answer."""
 
@@ -71,6 +85,9 @@ class WrongAnswerSlot(QObject):
         super().__init__(parent)
         self._context, self._controller = context, context.controller
         self._title = ""
+        self._rule: RuleOption | None = None
+        self._sequels: list[SideStory] = []
+        """The stories of the rule that follow the one on the stage."""
         self.seen: set[tuple[int, int]] = set()
         """The places of the questions whose wrong answer the plan need not show again."""
         self.player = StoryPlayer(context, self, BACK)
@@ -136,6 +153,40 @@ class WrongAnswerSlot(QObject):
             self._begin(comparing_case(slide, win), SAME_MOVES)
         return self.is_active
 
+    def begin_rule(self, slide: PreparedSlide | None, rule: RuleOption | None = None) -> bool:
+        """At a ``{fix}``, play the attack under this rule, or else under Raft's. Return whether it plays."""
+        if not (slide and slide.run and (fix := open_fix(slide))):
+            return False
+        self.close()
+        rule = rule or fix.rafts_option
+        try:
+            replay, *self._sequels = rule_stories(slide.run, fix, rule)
+        except ScriptError as error:
+            self._controller.show_status(as_sentence(f"the lesson has an error: {error}"))
+            return False
+        self._rule = rule
+        self._begin(_prepared(replay), f"Rule: {rule.text}")
+        self._controller.play()
+        return True
+
+    @property
+    def sequel_text(self) -> str:
+        """What ``show_sequel`` does now, or an empty text."""
+        if self._rule is None or self._rule.is_rafts:
+            return ""
+        return "let raftviz attack" if self._sequels else "return to the rules"
+
+    def show_sequel(self) -> bool:
+        """After a story of a wrong rule, show the next one, or the rules. Otherwise, return False."""
+        if not self.sequel_text:
+            return False
+        if self._sequels:
+            self.player.load(self._sequels.pop(0))
+            self.player.show()
+        else:
+            self.close()
+        return True
+
     def _begin(
         self, search: StorySearch, title: str, *, at_end: bool = False, plays: bool = False
     ) -> None:
@@ -155,7 +206,7 @@ class WrongAnswerSlot(QObject):
     def close(self) -> None:
         """Show the slide again."""
         if self.is_active:
-            self._title = ""
+            self._title, self._rule = "", None
             self.player.leave()
             self._controller.leave_aside()  # A detour can cover the story.
             self.closed.emit()

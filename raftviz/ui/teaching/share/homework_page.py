@@ -26,6 +26,7 @@ from raftviz.teaching.homework.gradebook import ItemScore
 from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_data, page_variants
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, SliderTask, Task
 from raftviz.teaching.lessons.model.highlights import highlighted_objects
+from raftviz.teaching.lessons.running.attacks import solution_attack
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -46,6 +47,7 @@ from raftviz.teaching.lessons.sharing.part_pictures import part_pictures
 from raftviz.teaching.lessons.sharing.shared_run import block_text
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
 from raftviz.ui.teaching.share.drawings import Drawings
+from raftviz.ui.teaching.share.fix_pictures import prepared_fix
 from raftviz.ui.teaching.share.homework_questions import HomeworkQuestions, tapped_answers
 from raftviz.ui.teaching.share.page_html import cover_html, page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
@@ -60,6 +62,7 @@ _SCRIPTS = (
     "picture_stage",
     "wrong_decision",
     "case",
+    "fix",
     "homework_step",
 )
 
@@ -134,12 +137,15 @@ class HomeworkPageExport:
                 if Need("timeline") in step.needs:
                     ids.append("timeline")
                 panels = PagePanels(self._pictures.charts, run.session, ids)
-            stage = {} if step.case else self._stage(run, part, panels)
+            stage = {} if step.case or step.fix else self._stage(run, part, panels)
             parts.append(_words(run, part, before) | stage)
             before = None if part.is_last else part
             if answer := part.answer:
                 question = yield from self._questions.preparing(run, part, answer, panels)
                 parts[-1]["question"] = {**question, "key": keys[answer.question.id]}
+            if fix := part.start.state.current.open_fix:
+                attack = solution_attack(run.lesson, fix)
+                parts[-1]["fix"] = yield from prepared_fix(self._pictures, run.session, fix, attack)
             if part.is_last:
                 proof = [text_tree(line, {}) for line in proof_texts(step)]
                 steps.append({"title": step.title, "parts": parts, "proof": proof})

@@ -49,7 +49,13 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.page_passages import is_lasting, line_of, work_sentence
-from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun, ShareError
+from raftviz.teaching.lessons.sharing.shared_run import (
+    OfferedRules,
+    PlayedWork,
+    Prediction,
+    SharedRun,
+    ShareError,
+)
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing
@@ -69,6 +75,7 @@ from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictur
 from raftviz.ui.teaching.share.case_pictures import prepared_case
 from raftviz.ui.teaching.share.chart_tracks import timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
+from raftviz.ui.teaching.share.fix_pictures import prepared_fix
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.pause_tracks import PauseTracks
@@ -88,7 +95,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_SCRIPTS = "motion", "passages", "picture_stage", "wrong_decision", "case"
+_SCRIPTS = "motion", "passages", "picture_stage", "wrong_decision", "case", "fix"
 
 _AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
@@ -186,12 +193,17 @@ class PageExport:
         for time_us, speed in speed_changes(stretches, auto_pauses):
             speeds += [round(time_us) - start_us, float(f"{speed:.3g}")]
             yield
-        stories = {}
+        stories, own_view = {}, {}
         for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
                 stories[at] = yield from wrong_decisions(
                     self._pictures, _session(run), passage, run.secrecy.shown_details
                 )
+            elif isinstance(passage, OfferedRules):
+                fix = prepared_fix(self._pictures, _session(run), passage.fix, passage.attack)
+                own_view["fix"] = (yield from fix) | _texts_around(run, at)
+        if run.case_end:
+            own_view["case"] = yield from self._case(run, run.case_end)
         return {
             "title": run.title,
             "start": start_us + (times.start_us if times.day_us is None else times.day_us),
@@ -203,8 +215,8 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
-            "passages": [] if run.case_end else [*_passages(run, first, stories)],
-            **({"case": (yield from self._case(run, run.case_end))} if run.case_end else {}),
+            "passages": [] if own_view else [*_passages(run, first, stories)],
+            **own_view,
             "lesson": run.lesson,
             "hasSliders": run.study is not None,
             "proof": [text_tree(line, {}) for line in run.proof],
@@ -215,14 +227,10 @@ class PageExport:
         (prediction,) = (passage for passage in run.passages if isinstance(passage, Prediction))
         case, at = prediction.question, run.passages.index(prediction)
         assert isinstance(case, CaseQuestion)
-        before, after = (
-            [text_tree(text, run.pictures) for text in passages if isinstance(text, str)]
-            for passages in (run.passages[:at], run.passages[at:])
-        )
         panels = PagePanels(self._charts, _session(run), run.panels)
         data = yield from prepared_case(self._pictures, _session(run), case, end, panels)
         because = text_tree(case.because, run.pictures)
-        return {**data, "because": because, "before": before, "after": after}
+        return {**data, "because": because, **_texts_around(run, at)}
 
     def _pane(
         self, run: SharedRun, stretch: Stretch, marks: Sequence[Bookmark]
@@ -364,6 +372,15 @@ class PageExport:
         return self._drawings.symbol(id(sample), box, draw)
 
 
+def _texts_around(run: SharedRun, at: int) -> dict[str, object]:
+    """Return the texts before and after the passage with this index."""
+    before, after = (
+        [text_tree(text, run.pictures) for text in passages if isinstance(text, str)]
+        for passages in (run.passages[:at], run.passages[at:])
+    )
+    return {"before": before, "after": after}
+
+
 def _session(run: SharedRun) -> Session:
     return next(stretch.cursor for stretch in run.stretches if isinstance(stretch.cursor, Session))
 
@@ -461,7 +478,7 @@ def _passages(
         if isinstance(passage, Prediction):
             yield from _narration(texts, run, stretch, passage.asked)
             yield {**_question(passage, stretch), "stories": stories[at]}
-        else:
+        elif isinstance(passage, PlayedWork):
             yield from _narration(texts, run, stretch, passage.start)
             yield {
                 "work": text_tree(passage.text, {}),

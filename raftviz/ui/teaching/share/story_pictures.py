@@ -83,14 +83,22 @@ def wrong_idea(pictures: StagePictures, story: SideStory, answer: str) -> Prepar
     return {**played, "words": {"given": given, "skip": SKIP, "goOn": BACK_TO_LESSON}}
 
 
-def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
-    """Return the picture before the first move and after each move, and the endings as cards and diagrams."""
+def playback_pictures(
+    pictures: StagePictures, story: SideStory
+) -> Generator[None, None, list[dict[str, object]]]:
+    """Return the picture before the first move and after each move."""
     run = story.run
     playback = [pictures.stage(resting_picture(run, story.opening))]
     for scene, text in enumerate(run.phrases):
         run.finish(scene)
         playback.append(pictures.stage(resting_picture(run, text)))
         yield
+    return playback
+
+
+def story_pictures(pictures: StagePictures, story: SideStory) -> Preparing:
+    """Return the pictures of the moves, and the endings as cards and diagrams."""
+    playback = yield from playback_pictures(pictures, story)
     assert story.endings is not None
     reach = max(side.table.last_index for side in story.endings)
     endings = [

@@ -15,7 +15,7 @@ from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from tests.teaching.homework.graded_class import HEAD
 from tests.teaching.homework.sample_assignments import as_page, with_lessons
-from tests.teaching.lessons import point_lessons
+from tests.teaching.lessons import point_lessons, sample_fixes
 from tests.ui.answering import give_answer
 from tests.ui.teaching.homework.assignment_steps import window_of
 from tests.ui.teaching.homework.homework_window import open_item, points
@@ -87,6 +87,20 @@ def test_play_pauses_before_the_next_task(qtbot: QtBot, tmp_path: Path) -> None:
         person.wait(10, frames=20)
         assert len(run_of(person).current.done_tasks) == 1
         assert not person.session.playback.playing
+
+
+@pytest.mark.long
+def test_a_fix_has_no_points_so_show_me_finishes_it(qtbot: QtBot, tmp_path: Path) -> None:
+    (tmp_path / "own.md").write_text(sample_fixes.HEAD + sample_fixes.BODY, encoding="utf-8")
+    plan = read_plan(as_page(f"{HEAD}- 3 points: [Own](lesson:own)\n").encode())
+    (tmp_path / "week.plan.md").write_bytes(packed(plan, tmp_path, []).text.encode())
+    with window_of(qtbot, tmp_path, "") as person:
+        open_item(person, 0)
+        steps = person.window.lessons.steps
+        assert sample_fixes.FIX_STEP not in steps.steps_at_stake()
+        steps.begin_at(sample_fixes.FIX_STEP)
+        press(person, buttons_of(person).show_me)
+        assert buttons_of(person).on.isEnabled()
 
 
 @pytest.fixture

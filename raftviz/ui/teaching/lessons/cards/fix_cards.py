@@ -4,7 +4,7 @@ from functools import partial
 
 from PySide6.QtWidgets import QLabel, QWidget
 
-from raftviz.teaching.lessons.model.fixes import RuleOption
+from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.running.rule_trials import FixTrials, RuleOutcome
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.answer_forms import choice_button
@@ -21,11 +21,24 @@ LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
 
 def fix_cards(run: LessonRun, lessons: LessonController) -> list[QWidget]:
     """Return the widgets that stand for the step's ``{fix}`` between two trials."""
+    if run.is_slide and (fix := run.current.open_fix):
+        return [slide_rules_card(fix, lessons)]
     fixes = lessons.fixes
     cards: list[QWidget] = [text_label(fixes.fault, tone="broken")] if fixes.fault else []
     if trials := fixes.trials:
         cards.append(HeldCard(trials) if run.current.is_done else FixCard(trials, run, lessons))
     return cards
+
+
+def slide_rules_card(fix: Fix, lessons: LessonController) -> QuestionCard:
+    """Return the question and the rules for a class. A click plays a rule."""
+    card = QuestionCard("")
+    card.add(text_label(fix.question, bold=True))
+    for option in fix.options:
+        button = choice_button(option.text)
+        button.clicked.connect(partial(lessons.fixes.chosen_on_slide.emit, option))
+        card.add(button)
+    return card
 
 
 def _rule_label(option: RuleOption, *, has_held: bool = False) -> QLabel:

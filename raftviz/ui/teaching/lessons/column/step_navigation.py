@@ -101,8 +101,8 @@ class StepButtons(QWidget):
         self.hint.setVisible(has_help and (bool(step.step.hints) or has_moves))
         self.hint.setEnabled(has_hint)
         works = bool(step.step.tasks or step.step.fix or (step.step.predictions and not series))
-        # A case stays open after its first accusation, so the student needs a way on.
-        hides_solution = follows_page and not (step.case and step.wrong_tries)
+        # A case stays open after its first accusation, so the student needs a way on. A fix has no points.
+        hides_solution = follows_page and not ((step.case and step.wrong_tries) or step.step.fix)
         self.show_me.setVisible(works and not (run.lesson.is_test or hides_solution))
         self.restart.setVisible(works and has_help)
         self.restart.setText("Start over" if run.lesson.is_challenge or series else "Restart step")

@@ -64,7 +64,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
     linked_label,
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
-from raftviz.ui.teaching.lessons.cards.fix_cards import TrialCard, fix_cards
+from raftviz.ui.teaching.lessons.cards.fix_cards import TrialCard, fix_cards, slide_rules_card
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
@@ -130,6 +130,8 @@ class StepWidgets:
         texts = self._slide_texts(run, text)
         if text.shows_case:
             return CaseSlide(text, self._lessons, self.theme, is_sample=False).column(texts)
+        if text.open_fix:
+            return SlideColumn(texts, [slide_rules_card(text.open_fix, self._lessons)])
         step, at = run.current if run else None, text.question
         if text.tells_events and not (step and (step.study or (step.question and at is not None))):
             texts.append(_event_label())
@@ -150,6 +152,8 @@ class StepWidgets:
         texts, step, question = self._slide_texts(run, text), text.step, text.asked
         if text.shows_case:
             return CaseSlide(text, self._lessons, self.theme, is_sample=True).column(texts)
+        if text.open_fix:
+            return self.for_slide(run, text)
         if text.tells_events and not (step and step.study):
             texts.append(text_label(event or _USUAL_EVENT))
         if run is None or step is None:

@@ -25,6 +25,8 @@ class FixController(QObject):
 
     changed = Signal()
     """Emitted when a story begins or ends."""
+    chosen_on_slide = Signal(object)
+    """Emitted with the ``RuleOption`` that a teacher has picked. The slide show plays it."""
 
     def __init__(self, context: AppContext, active: ActiveLesson) -> None:
         super().__init__(active)

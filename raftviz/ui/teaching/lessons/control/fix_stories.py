@@ -64,6 +64,12 @@ def run_at_end(
     return run
 
 
+def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideStory]:
+    """Return the replay of the attack, and then raftviz's own attack if there is one."""
+    replay = replay_story(trial, attack, home)
+    return [replay, counter_story(trial, home)] if trial.counter else [replay]
+
+
 def replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
     """Return the story in which the attack meets the chosen rule."""
     is_harm = trial.outcome is RuleOutcome.HARM

@@ -34,10 +34,12 @@ from raftviz.teaching.lessons.model.blocks import (
     WritingTask,
 )
 from raftviz.teaching.lessons.model.final_test_numbers import MAX_NUMBER, number_of_test
+from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep, uses_cluster
 from raftviz.teaching.lessons.model.paper_text import on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.answers import answer_prose, correct_words
+from raftviz.teaching.lessons.running.attacks import solution_attack
 from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_lesson
 from raftviz.teaching.lessons.running.step_diagrams import request_at
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
@@ -55,6 +57,7 @@ from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     text_html,
 )
 from raftviz.ui.teaching.lessons.handouts.handout_case import harm_html, moves_html
+from raftviz.ui.teaching.lessons.handouts.handout_fix import attack_html, outcomes_html, rules_form
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html, slide_picture_html
 
 _PAPER_LINES = 4
@@ -220,14 +223,17 @@ class _Composer:
         has_asked = lesson.name in self._asked
         public = _for_students(lesson, step, numbers)
         # The title of a step can be the answer to its own question.
-        sheet = title if public and not has_asked and not step.predictions else ""
-        if step.case and not self._omits:  # But the title of a case names its harm.
-            sheet = title
+        is_titled = public and not has_asked and not step.predictions
+        # But the title of a case names its harm.
+        sheet = title if is_titled or (step.case and not self._omits) else ""
         needs_picture = True
         for block in step.blocks:
             part = solved.get(block.line)
             answer = part.answer if part else None
-            if self._omits:
+            if isinstance(block, Fix) and part:
+                self._add_fix(sheet, block, lesson, part)
+                sheet, self._omits = "", self._is_brief
+            elif self._omits:
                 self._add_omitted(block, lesson, part)
             elif isinstance(block, Question):
                 # Students have different bugs, and a picture would show the effect of only one.
@@ -258,6 +264,18 @@ class _Composer:
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier
 
+    def _add_fix(self, introduction: str, fix: Fix, lesson: Lesson, part: StepPart) -> None:
+        attack, head = solution_attack(lesson, fix), self._numbered(on_paper(fix))
+        self.solutions.add(head + outcomes_html(fix, attack))
+        if self._omits:
+            self._keep_for_end(head + rules_form(fix))
+            return
+        self._picture = attack_html(attack, part.start.moment.secrecy)
+        form = rules_form(fix) + empty_lines(2, "Why? ")
+        self._add_to_sheets(introduction + self._picture + head + form)
+        self._open.add(self._cluster)
+        self._asked.add(lesson.name)
+
     def _add_omitted(self, block: Block, lesson: Lesson, part: StepPart | None) -> None:
         """Add a block to the solutions. Keep a question for the end of the sheets."""
         if isinstance(block, Question):
@@ -265,15 +283,16 @@ class _Composer:
             question = answer.question if answer else block
             head = self._numbered(on_paper(question), question.facts)
             self.solutions.add(head + answer_html(question, correct_words(answer)))
-            if self._later_heading:
-                self.sheets.add(
-                    "<p><i>There are more questions for this lesson at the end.</i></p>"
-                )
             form = answer_form(question, lesson.servers, is_brief=True)
-            self._later_questions.append(self._later_heading + _case_table(part) + head + form)
-            self._later_heading = ""
+            self._keep_for_end(_case_table(part) + head + form)
         else:
             self.solutions.add(block_html(block, lesson) + solution_html(block))
+
+    def _keep_for_end(self, question: str) -> None:
+        if self._later_heading:
+            self.sheets.add("<p><i>There are more questions for this lesson at the end.</i></p>")
+        self._later_questions.append(self._later_heading + question)
+        self._later_heading = ""
 
     def add_later_questions(self) -> None:
         """Add the questions that a brief handout has kept for its end."""
@@ -437,18 +456,20 @@ def _moment_of(stretch: Stretch, prediction: Prediction) -> Moment:
     return Moment(stretch.history, branch, count, int(asked.time_us))
 
 
+def _question_lines(step: LessonStep) -> list[int]:
+    return [block.line for block in step.blocks if isinstance(block, Question | Fix)]
+
+
 def _for_students(lesson: Lesson, step: LessonStep, numbers: range) -> list[Block]:
     """Return the texts and tasks of a step that belong on sheets with the steps ``numbers``."""
     # The code of a hidden bug would reveal which rule contains the bug.
     kinds = Task if lesson.hidden_variant else (Task, WritingTask)
-    end = step.predictions[-1].line if step.predictions else inf
+    end = max(_question_lines(step), default=inf)
     before = [block for block in step.blocks if block.line < end]
     tasks: list[Block] = [block for block in before if isinstance(block, (kinds, SliderBlock))]
     if any(question.about_bug == "code" for question in step.predictions):
         return tasks  # The text describes versions of the code, which the sheets omit.
-    questions = [
-        question.line for number in numbers for question in lesson.steps[number].predictions
-    ]
+    questions = [line for number in numbers for line in _question_lines(lesson.steps[number])]
     is_summary = questions and max(questions) < step.line
     # In a challenge or a search for a bug, the text says what the tasks allow.
     if is_summary and not (tasks and (lesson.is_challenge or lesson.hidden_variant)):
