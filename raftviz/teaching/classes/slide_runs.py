@@ -495,6 +495,7 @@ def question_directive(question: Question) -> Directive:
             "decision": question.decision_name,
             "within": instant_text(question.within_us) if question.within_us > QUESTION_US else "",
             "because": question.own_because,
+            "cause": escaped(question.cause),
         }
         lines = [f"{key}: {value}" for key, value in settings.items() if value]
         return Directive("decide", question.own_question, [*was, *lines], 0)

@@ -41,10 +41,10 @@ from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.parsing.editions import (
     COPY_OF,
-    EXPLANATION,
     OWN_LESSON,
     WorkKeys,
     edition_of,
+    without_explanations,
     work_keys,
 )
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
@@ -358,7 +358,9 @@ def _graded_text(slide: Slide) -> list[str]:
     return [
         word
         for directive in slide.directives
-        for word in EXPLANATION.sub("", first_directive(directive).whole_text).split()
+        for word in without_explanations(
+            first_directive(directive).whole_text, directive.name
+        ).split()
     ]
 
 

@@ -107,6 +107,8 @@ class Question(Block):
     """Whether the options are rules of Raft, which students read before they search for the hidden bug."""
     was: str | None = attrs.field(default=None, kw_only=True, repr=False)
     """The first wording, if the author has reworded the question."""
+    cause: str = attrs.field(default="", kw_only=True, repr=False)
+    """The author's sentence about why a wrong answer goes wrong. It replaces the generated one."""
 
     @property
     def first_question(self) -> str:

@@ -12,13 +12,14 @@ from raftviz.core.scenario.tokens import TokenStream, tokenize
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.actions.action import MessageSelector
 from raftviz.core.sim.decisions.decision import DECISIONS
+from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model.ids import id_from
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, message_words
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
 from raftviz.teaching.lessons.parsing.question_parser import question_settings, within_us
 
-_SETTINGS = {"message", "decision", "within", "because", "id", "lesson"}
+_SETTINGS = {"message", "decision", "within", "because", "cause", "id", "lesson"}
 
 
 def parse_decision(
@@ -55,6 +56,7 @@ def parse_decision(
         because,
         within_us=within_us(directive, settings),
         lesson=lesson,
+        cause=unescaped(settings.get("cause", ("", 0))[0]),
         message=message,
         decision_name=name,
         own_because=because,

@@ -109,7 +109,7 @@ class Directive:
             if key in values:
                 raise self.error(f"“{key}” is set twice; delete one of the lines", at)
             # An explanation is prose, in which “#” begins no comment, as in “entry #3”.
-            value = match[2] if key == "because" else match[2].split(" #")[0]
+            value = match[2] if key in ("because", "cause") else match[2].split(" #")[0]
             values[key] = (value.strip(), at)
         return values
 

@@ -24,9 +24,8 @@ from raftviz.teaching.lessons.model.final_test_numbers import is_frozen_test, nu
 if TYPE_CHECKING:  # The first frame of the window imports this module.
     from raftviz.teaching.lessons.model.lesson import Lesson
 
-EXPLANATION = re.compile(r"^(?:because|believes):.*| `(?:because|believes): [^`]*`", re.MULTILINE)
-"""The parts of a question that do not affect which answer is correct."""
-
+_EXPLANATION = re.compile(r"^(?:because|believes):.*| `(?:because|believes): [^`]*`", re.MULTILINE)
+_CAUSE = re.compile(r"^cause:.*", re.MULTILINE)
 _DIRECTIVE = re.compile(r"\s*(`{3,}|~{3,})\s*\{\s*([\w-]+)\s*\}(.*)")
 _HEADING = re.compile(r"#(?:\s|$)")
 _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
@@ -82,6 +81,13 @@ def evenly_spaced(data: bytes) -> bytes:
     return "".join(f"{' '.join(line.split())}\n" for line in lines).encode()
 
 
+def without_explanations(text: str, directive: str) -> str:
+    """Return lines of a directive without the parts that don't affect which answer is correct."""
+    if directive in ("decide", "point"):  # Elsewhere, such a line is part of stored hashes.
+        text = _CAUSE.sub("", text)
+    return _EXPLANATION.sub("", text)
+
+
 def _without_show(watch: re.Match[str]) -> str:
     """Return a ``{watch}`` without its diagram and its line ``show``, or nothing if ``show`` was all the rest."""
     rest, found = _SHOW.subn("", _DIAGRAM.sub("", watch[2]))
@@ -99,9 +105,8 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
             fence = ""
         elif fence:
             is_view = name in ("predict", "point") and line.startswith(("stop_at:", "guess:"))
-            yield (
-                EXPLANATION.sub("", line) if is_kept and not is_view and name not in emptied else ""
-            )
+            is_replayed = is_kept and not is_view and name not in emptied
+            yield without_explanations(line, name) if is_replayed else ""
         elif found := _DIRECTIVE.match(line):
             fence, name = found[1], found[2].lower()
             is_kept, rest = name not in _ONLY_SHOWN, found[3]

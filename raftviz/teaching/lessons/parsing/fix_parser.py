@@ -42,6 +42,7 @@ def parse_fix(
     """Parse a ``{fix}`` in a lesson with this ``cluster``. Its rules can name ``ideas``. Raises ScriptError."""
     if POINTER.search(directive.whole_text):
         raise directive.error("“{fix}” can't contain links; move the link to the text around it")
+    directive.check_colon("failed")
     lines = joined_lines(with_hyphens(directive), _SETTINGS, links)
     others = ["" if OPTION_START.match(line) else line for line in lines]
     settings = attrs.evolve(directive, lines=others).settings(_SETTINGS)

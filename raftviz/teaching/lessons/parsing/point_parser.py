@@ -13,6 +13,7 @@ from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.tokens import TokenStream, tokenize
 from raftviz.core.scenario.typed_text import comma_separated, keyword
 from raftviz.raft.addresses import name
+from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model import pointing
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.pointing import MOST_TARGETS, PointQuestion, Target
@@ -34,6 +35,7 @@ _SETTINGS = {
     "within",
     "stop_at",
     "because",
+    "cause",
     "believes",
     "id",
     "lesson",
@@ -98,6 +100,7 @@ def parse_point(
         lesson=parser.lesson(),
         stop_at=parser.stop_at(),
         own_server=parser.own_server(),
+        cause=unescaped(settings.get("cause", ("", 0))[0]),
         targets=targets,
         where=where,
         asks_for_all=keyword(choose) == "all",

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.blocks import LessonAction, RunComparison, S
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.directive import read_directive
-from raftviz.teaching.lessons.parsing.editions import EXPLANATION, as_first_worded
+from raftviz.teaching.lessons.parsing.editions import as_first_worded, without_explanations
 
 _IGNORED_LINE = re.compile(
     r"\s*(?:(?:because|guess|id|lesson|shuffle|stop_at|you)\s*[:：]|prepare\s)", re.IGNORECASE
@@ -44,4 +44,5 @@ def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[str]:
             yield from directive.rest.split()
         for line in directive.lines:
             if not _IGNORED_LINE.match(line):
-                yield from in_window(EXPLANATION.sub("", _SLIDER_LABEL.sub(r"\1", line))).split()
+                replayed = without_explanations(_SLIDER_LABEL.sub(r"\1", line), directive.name)
+                yield from in_window(replayed).split()

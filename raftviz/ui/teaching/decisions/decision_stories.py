@@ -99,6 +99,6 @@ def _mistake_story(home: Session, mistake: Answer) -> StorySearch:
     story = attrs.evolve(
         of_decision(home, start, decision, found),
         outcome=found.outcome or found.yours.ending,
-        cause=cause_text(decision, answer) if found.outcome else "",
+        cause=(mistake.question.cause or cause_text(decision, answer)) if found.outcome else "",
     )
     return told_as_mistake(story if story.has_premise else attrs.evolve(story, opening=""), home)

@@ -108,11 +108,13 @@ def refuting_story(answer: Answer, run: LessonRun) -> SideStory | None:
     home, question = story_home(run, answer), answer.question
     known = secrecy_after(answer, run.current, run.lesson.servers, home.spoilers.details)
     if isinstance(found, WrongIdea):
+        is_by_author = found is question.idea(answer.value)
+        causes = (found.cause, question.cause) if is_by_author else (question.cause, found.cause)
         story = attrs.evolve(
             of_idea(home, answer.asked_at, found, of_story(known), question.own_server),
-            is_by_author=found is question.idea(answer.value),
+            is_by_author=is_by_author,
             has_premise=found.settings is not None,
-            cause=found.cause or found.scenes[-1].text,
+            cause=next(filter(None, causes), found.scenes[-1].text),
         )
     else:
         story = of_changed_rule(found, of_story(known))

@@ -47,6 +47,7 @@ def block(first_line, *lines):
 
 # Each setting follows an explanation, which would take any line for its continuation.
 WHY, ANSWERS = "because: It is so.", ("- [x] Yes", "- [ ] No `because: Too few.`")
+CAUSE = "cause: It counted twice."
 COMMON = "id: mine", "lesson: split-votes"
 WAITING = "until: time > 1", "within: 20 ms", "stop_at: time > 0", "you: S2"
 DIAGRAM = "diagram: early", "lanes: S1 S2", "follow: S1 1", "messages: combs"
@@ -69,7 +70,7 @@ PREDICT = [
 ]
 POINT = [
     *question("point Who?", ["servers: all", "where: it.term == 0"], *COMMON, *WAITING),
-    *question("point Who?", ["servers: all", "where: it == S2"], "choose: one"),
+    *question("point Who?", ["servers: all", "where: it == S2"], "choose: one", CAUSE),
     *question("point Which?", ["entries: S1 1-2", "where: it.term == 1"]),
     *question(
         "point Which?",
@@ -77,11 +78,17 @@ POINT = [
     ),
 ]
 DECIDE = question(
-    "decide Do you?", ["message: RequestVote S1 -> S2"], "decision: vote", "within: 1 s", *COMMON
+    "decide Do you?",
+    ["message: RequestVote S1 -> S2"],
+    "decision: vote",
+    "within: 1 s",
+    CAUSE,
+    *COMMON,
 )
 SLIDERS = block("sliders", "cluster 3 seed=1", "slider pipeline 1..2", "show 0..10ms")
 UNTIL, RESULT = block("until Crash S1.", "crashed(S1)"), block("attempt No.", "crashed(S2)")
 MOVES = "- crash S1 `because: It may.`", "- crash S2", "- crash S3"
+FIX_RULES = "- [x] Once", "- [ ] Never `rule: vote_never_reset` `because: No votes.`"
 RULES = "rules: vote-once, up-to-date, count-copies, commit"
 
 IN_LESSONS = {
@@ -102,6 +109,7 @@ IN_LESSONS = {
             "- S1 crashes.",
             "crash S1",
             "ending: Bad.",
+            CAUSE,
             "check: crashed(S1)",
         )
         + block("predict Is it?", "- [x] Yes", "- [ ] No `believes: mine`"),
@@ -109,6 +117,11 @@ IN_LESSONS = {
         + block(
             "point Who?", "servers: S1, S2", "where: it == S1", "choose: one", "believes: S2 mine"
         ),
+    ],
+    "fix": [
+        UNTIL
+        + "# Fix it\n\n"
+        + block("fix Which?", "attack: a-step", "failed: It holds.", *FIX_RULES)
     ],
     "decide": DECIDE,
     "point": POINT,
