@@ -1,5 +1,7 @@
 """The pictures of the lesson about sessions agree with its texts."""
 
+from collections import deque
+
 import attrs
 import pytest
 from PySide6.QtWidgets import QWidget
@@ -25,7 +27,7 @@ def test_only_servers_with_sessions_see_the_same_number_again(qtbot):
     run = at_step(3)
     qtbot.addWidget(view := DiagramSwitch(QWidget()))
     view.show_scopes(
-        [it.titled_scope for it in refuting_story(run.questions.answer(1), run).endings]
+        [it.titled_scope for it in refuting_story(run.questions.answer(2), run).endings]
     )
     view.resize(1400, 900)
     view.show()
@@ -43,14 +45,16 @@ def state_of(run):
 
 
 def test_the_stored_ticket_appears_only_after_the_question_about_it():
-    run = at_step(6)
+    run = at_step(5)
+    solving = run.solving(run.current.step)
+    next(_ for _ in solving if run.current.question)
     before = logs_table(state_of(run)).rows[0].sessions
-    run.solve(run.current.step)
+    deque(solving)
     resent, *_ = logs_table(state_of(run)).rows[0].sessions.rows
     assert (before, resent.result, resent.is_resent) == (None, "seat 2", True)
 
 
 def test_a_narrow_client_still_shows_its_error():
-    run = at_step(8)
+    run = at_step(7)
     run.solve(run.current.step)
     assert [it.statuses[-1] for it in state_of(run).clients if it.name == "Bob"] == ["error"]
