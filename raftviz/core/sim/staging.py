@@ -59,7 +59,7 @@ class Staging:
     decided_count: int = 0
     """The number of events before the student's last decision, or 0. Their partitions do not tear the ring."""
     is_lesson: bool = False
-    """Whether a lesson or an exercise runs. Then the stage draws majorities without a request."""
+    """Whether a lesson or an exercise runs."""
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
     is_figure: bool = False

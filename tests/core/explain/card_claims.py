@@ -27,7 +27,7 @@ CLAIMS = {
     r"#\d+ acknowledged by( S\d)+": _have_confirmed,
     r"^votes from( S\d)+": _have_voted,
     r"waiting for an entry from term \d+": _needs_own_entry,
-    r"needs|never get enough|waiting for #": lambda moment, _: not moment.hides_bug,
+    r"needs|waiting for #": lambda moment, _: not moment.hides_bug,
     r"missing entry \d+": lambda _, me, index: me.log.last_index < index,
     r"entry \d+ (has|from) term \d+": lambda _, me, index, term: me.log.term_at(index) == term,
 }

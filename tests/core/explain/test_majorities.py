@@ -47,7 +47,7 @@ def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     caption = told(board(REFUSED))
     assert groups(caption.subject.argument) == {
         "have x=B": {1, 2, 3},
-        "a majority for S5": {3, 4, 5},
+        "one possible majority": {3, 4, 5},
     }
     assert str(caption.phrase) == (
         "S5 can't win because every majority includes a server whose log is more up-to-date. S3, for example, "
@@ -60,7 +60,8 @@ def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     [
         (Secrecy(), Staging(), False),
         (Secrecy(details=USUAL_DETAILS | {"majorities"}), Staging(), True),
-        (Secrecy(), Staging(is_lesson=True), True),
+        (Secrecy(), Staging(is_lesson=True), False),
+        (Secrecy(), Staging(is_slide=True), True),
     ],
 )
 def test_with_the_clock_a_refusal_shows_groups_only_on_request(secrecy, staging, is_drawn):
@@ -91,14 +92,14 @@ def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
 
 def test_votes_that_are_already_given_make_the_argument():
     argument = told(board("elect S1 with S2 S3; elect S5 with S3 S4")).subject.argument
-    assert groups(argument) == {"voted for S1": {1, 2, 3}, "a majority for S5": {3, 4, 5}}
+    assert groups(argument) == {"voted for S1": {1, 2, 3}, "one possible majority": {3, 4, 5}}
 
 
 def test_half_of_an_even_cluster_is_enough_to_refuse():
     argument = told(
         board(f"{WRITTEN}; copy S1 -> S2; elect S4; elect S4 with S2 S3", "4")
     ).subject.argument
-    assert groups(argument) == {"have x=A": {1, 2}, "a majority for S4": {2, 3, 4}}
+    assert groups(argument) == {"have x=A": {1, 2}, "one possible majority": {2, 3, 4}}
 
 
 @pytest.mark.parametrize(
@@ -139,10 +140,21 @@ def test_a_refusal_with_the_clock_shows_the_argument_in_a_lesson():
         for number in range(first, session.count)
         if session.branch[number].has(why.REFUSE_VOTE_LOG_BEHIND)
     )
-    moment = attrs.evolve(session.moment, staging=Staging(is_lesson=True))
+    moment = attrs.evolve(session.moment, staging=Staging(is_slide=True))
     caption = event_caption(moment_after(moment, number + 1), ())
     assert groups(caption.subject.argument)["have x=B"] == {1, 2, 3}
     assert caption.phrase == caption.subject.argument.phrase
+
+
+@pytest.mark.parametrize("shown", [frozenset(), frozenset({"majorities"})])
+def test_a_lesson_draws_a_refusal_only_where_its_author_shows_majorities(shown):
+    session, secrecy = board(REFUSED), Secrecy(details=USUAL_DETAILS | shown)
+    moment = attrs.evolve(session.moment, secrecy=secrecy, staging=Staging(is_lesson=True))
+    assert bool(caption_at(moment, session.milestones).subject.argument) == bool(shown)
+
+
+def test_a_possible_majority_does_not_have_the_color_of_a_term():
+    assert told(board(REFUSED)).subject.argument.groups[1].term == 0
 
 
 def test_a_lesson_can_show_the_voters_of_a_winner():
@@ -196,14 +208,14 @@ def test_an_open_question_hides_the_majorities_of_the_position():
 
 def test_a_defeat_shows_the_majority_that_the_user_has_chosen():
     argument = told(board(f"{COMMITTED}; elect S4 with S1; reach S4 -> S3")).subject.argument
-    assert (groups(argument)["a majority for S4"], argument.witness) == ({1, 3, 4}, 3)
+    assert (groups(argument)["one possible majority"], argument.witness) == ({1, 3, 4}, 3)
 
 
 def test_a_spare_server_is_in_no_majority():
     moment = board(f"{WRITTEN}; copy S1 -> S2; elect S3 with S2", "5 members=3").moment
     assert groups(defeat_argument(moment, 3, [2])) == {
         "have x=A": {1, 2},
-        "a majority for S3": {2, 3},
+        "one possible majority": {2, 3},
     }
 
 
@@ -227,7 +239,7 @@ def test_joint_consensus_has_no_argument():
 
 def test_a_safe_entry_says_why_no_other_log_can_end_in_a_higher_term():
     argument = safety_argument(board(NEWER).moment, PickedEntry(3, 2, 2))
-    assert groups(argument) == {"have x=B": {1, 2, 3}, "any majority": {3, 4, 5}}
+    assert groups(argument) == {"have x=B": {1, 2, 3}, "one possible majority": {3, 4, 5}}
     assert "its log ends in a later term than S4's (2 vs. 1)" in str(argument.phrase)
     assert "No log without x=B ends in a term above 2" in str(argument.phrase)
 

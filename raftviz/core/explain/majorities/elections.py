@@ -7,6 +7,7 @@ from raftviz.core.analysis.defeats import may_gain_by_messages, may_win_anyway, 
 from raftviz.core.explain.findings.election import election_at, granting_voters
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.majorities.argument import (
+    POSSIBLE_MAJORITY,
     MajorityArgument,
     ServerGroup,
     log_end,
@@ -45,10 +46,10 @@ def holders_group(moment: Moment, entry: Entry) -> ServerGroup:
 def refusal_argument(moment: Moment, milestone: Milestone | None) -> MajorityArgument | None:
     """If the last event is only a refusal of a vote, return why its candidate cannot win.
 
-    With the clock, only lessons and the detail ``majorities`` ask for this argument.
+    With the clock, only slides and the detail ``majorities`` ask for this argument.
     """
     record, secrecy = moment.last, moment.secrecy
-    is_wanted = moment.staging.is_lesson or moment.staging.is_slide or secrecy.shows("majorities")
+    is_wanted = moment.staging.is_slide or secrecy.shows("majorities")
     if not (is_wanted or moment.network.is_whiteboard):
         return None
     if record is None or not isinstance(record.event, Delivered):
@@ -74,6 +75,8 @@ def defeat_argument(
     """
     if not (may_argue(moment) and guarantees_hold(moment)):
         return None
+    if refusing and moment.staging.is_lesson and not moment.secrecy.shows("majorities"):
+        return None  # The author decides when students are ready for this argument.
     hosts, name = moment.state.hosts, moment.naming.mention
     own = hosts[candidate].server
     members = moment.history.settings.cluster.configuration_of(own)
@@ -123,7 +126,7 @@ def defeat_argument(
         voters, key=lambda s: (s not in (candidate, voter.id), s not in reached, s in against, s)
     )
     asked = frozenset(best[: majority(len(voters))])
-    groups = group, ServerGroup(asked, f"a majority for {me}", term if refusing else 0)
+    groups = group, ServerGroup(asked, POSSIBLE_MAJORITY)
     section = "§5.4.1" if against is newer else "§5.2"
     return MajorityArgument(groups, voter.id, phrase, section, premises_of(moment.state))
 

@@ -2,6 +2,7 @@
 
 from raftviz.core.analysis.answers import guard_at
 from raftviz.core.explain.majorities.argument import (
+    POSSIBLE_MAJORITY,
     MajorityArgument,
     ServerGroup,
     log_end,
@@ -56,5 +57,5 @@ def safety_argument(moment: Moment, picked: PickedEntry | PickedCommit) -> Major
         rival=name(rival),
         reason=newer_log_clause(moment, logs[witness], logs[rival], name(rival)),
     )
-    voters = ServerGroup(frozenset(order[: majority(len(logs))]), "any majority")
+    voters = ServerGroup(frozenset(order[: majority(len(logs))]), POSSIBLE_MAJORITY)
     return MajorityArgument((holders, voters), witness, phrase, "§5.4.3", premises_of(moment.state))

@@ -65,7 +65,7 @@ def _name(
         return plain
     hosts = (moment.state.hosts[server] for server in users[members])
     leaders = [it.server.id for it in hosts if it.is_up and isinstance(it.server.role, Leader)]
-    return f"a majority for {moment.naming.mention(leaders[0]) if leaders else 'a leader'}"
+    return f"a possible majority for {moment.naming.mention(leaders[0]) if leaders else 'a leader'}"
 
 
 def _majority(

@@ -81,6 +81,8 @@ class Secrecy:
     """Whether the messages to these clients are hidden, too. A ticket on its way would reveal a commit."""
     hides_cards: bool = False
     """Whether the window shows only the ring, because the logs would answer a question."""
+    hides_reasoning: bool = False
+    """Whether servers show only what they did. Students try out rules, which must all look alike."""
 
     @property
     def hides_anything(self) -> bool:
@@ -237,7 +239,7 @@ class Secrecy:
     @property
     def shows_commit_hints(self) -> bool:
         """Whether notes tell who can commit, and what a commit waits for."""
-        return "commits" in self.details and self.phase is _FREE
+        return "commits" in self.details and self.phase is _FREE and not self.hides_reasoning
 
     @property
     def shows_known_commits(self) -> bool:

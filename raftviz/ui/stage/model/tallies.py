@@ -110,7 +110,7 @@ def label_of(count: QuorumCount) -> str:
 def tallies_at(moment: Moment, hosts: Iterable[Host]) -> Iterator[Tally]:
     """Yield at most one tally for each server."""
     viewpoint = moment.secrecy.viewpoint
-    if not moment.secrecy.shows("other_servers"):
+    if moment.secrecy.hides_reasoning or not moment.secrecy.shows("other_servers"):
         return
     # A removed leader becomes a follower in the event in which it commits.
     actor = moment.branch[moment.count - 1].part if moment.count else 0

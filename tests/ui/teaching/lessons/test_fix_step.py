@@ -84,6 +84,12 @@ def test_the_step_shows_the_end_of_the_students_attack(student):
     assert (student.leaders, student.rules.note.text()) == ({1, 4}, OWN_ATTACK)
 
 
+@pytest.mark.parametrize("option", [OTHERS, RAFTS])
+def test_no_rule_is_shown_with_its_reasoning(student, option):
+    student.choose(option)
+    assert student.person.window.stage._state.moment.secrecy.hides_reasoning
+
+
 def test_without_an_own_attack_the_step_says_that_it_shows_the_solution(attacker):
     attacker.go_to_fix()
     assert (attacker.leaders, attacker.rules.note.text()) == ({1, 5}, SOLUTIONS_ATTACK)

@@ -113,7 +113,8 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
         is_spare = answer.is_granted and _has_won_without(state, election, naming.name(voter))
         reply = vote_lines(state, answer)
         yield voter, (*reply, SPARE_VOTE) if is_spare else reply
-    if not state.is_whiteboard or election.prospect in (Prospect.OPEN, Prospect.WON):
+    is_lost = election.prospect not in (Prospect.OPEN, Prospect.WON)
+    if secrecy.hides_reasoning or not (state.is_whiteboard and is_lost):
         return
     if secrecy.hides_conclusions:  # Only count the answers that the other rows show.
         if refusals := _deciding_refusals(state, election):

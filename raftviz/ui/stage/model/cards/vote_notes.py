@@ -35,8 +35,8 @@ def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
         verdict = "✗ rejected" if is_past else "✗ rejects"
     # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
     is_taught = moment.secrecy.may_add("commits") and moment.secrecy.may_add("log_checks")
-    is_early = answer.is_granted and not is_taught
-    if is_early or not moment.secrecy.shows_terms or moment.branch[answer.number].has(DECIDED):
+    is_secret = moment.secrecy.hides_reasoning or (answer.is_granted and not is_taught)
+    if is_secret or not moment.secrecy.shows_terms or moment.branch[answer.number].has(DECIDED):
         return (f"{verdict} {candidate}",)
     return f"{verdict} {candidate}", *_reason_lines(state, answer, is_past=is_past)
 
@@ -75,33 +75,32 @@ def _note(state: StageState, answer: VoteAnswer, case: str = "") -> str:
 
 def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
     """Return the reason for an answer that the rule about logs has decided."""
-    if answer.explanation is None:
+    if answer.explanation is None or has_secret_bug(state.moment):
         return ()
     request, log = answer.request, answer.voter.log
-    in_term = f"in term {request.term}"
+    # After a refusal, the term would read as its reason.
+    in_term = (f"in term {request.term}",) if answer.is_granted else ()
     may_tell = "bugs" not in state.moment.secrecy.withheld
     is_changed = may_tell and not answer.rules.votes_like_raft(answer.voter)
     differs = answer.reason is why.REFUSE_VOTE_GOOD_LOG or "exception" in answer.explanation.values
     rule = (CHANGED_RULE,) if differs and is_changed else ()
     if not (request.last_log_index or log.last_index):
-        return rule or (in_term,)  # Empty logs decide nothing.
+        return rule or in_term  # Empty logs decide nothing.
+    follows_raft = may_cite(state.moment, answer.voter.id, "log_is_up_to_date")
     shows_logs = _shows_compared_logs(state, answer)
-    if shows_logs and (lines := (*rule, *_comparisons(state, answer, differs=differs))):
+    if shows_logs and (lines := (*rule, *_comparisons(state, answer))):
         return lines
-    if differs or answer.explanation.wording:
-        return rule or (in_term,)
+    if differs or answer.explanation.wording or not follows_raft:
+        return rule or in_term
     return (_note(state, answer),)
 
 
-def _comparisons(state: StageState, answer: VoteAnswer, *, differs: bool) -> Lines:
-    """Return the numbers by which a voter has decided. The answer ``differs`` if it is not that of Raft."""
+def _comparisons(state: StageState, answer: VoteAnswer) -> Lines:
+    """Return the numbers by which a voter has decided."""
     moment, request, log = state.moment, answer.request, answer.voter.log
     last = request.last_log_index, request.last_log_term
     name = moment.naming.name(request.candidate_id)
     source = () if may_cite(moment, request.candidate_id, "last_log") else (AS_REQUESTED,)
-    # For a vote that Raft forbids, both comparisons show what the changed rule has overlooked.
-    if has_secret_bug(moment) or (differs and answer.is_granted):
-        return *source, *compared_logs(name, *last, log, both=True)
     if not may_cite(moment, answer.voter.id, "log_is_up_to_date"):
         return *source, *compared_by_rule(name, *last, answer.voter, answer.rules)
     is_untaught = "log_checks" in moment.secrecy.untaught

@@ -8,7 +8,7 @@ from typing import Self
 
 from raftviz.core.sim.host import PAUSED, Host, shown_log
 from raftviz.core.sim.moment_counts import counts_at, has_own_rule, hides_rules, known_cluster
-from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
+from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.rules import RULES
@@ -82,7 +82,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
     cluster = known_cluster(state.moment, host.id)
     (count,) = counts_at(state.moment, host).values()
     if _is_on_ring(state, server, count):
-        if not state.moment.secrecy.hides_conclusions:
+        if _tells_need(state, count):
             yield _need(count, noun)
         return
     named = short = counted(len(count.counted), noun)
@@ -145,9 +145,11 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
     committed = moment.committed.last_index_in(log)
     # The entry of an old leader must not be mistaken for the committed entry.
     entry = f"its #{index}" if index <= moment.committed.last_index else f"#{index}"
-    is_known = not (hides_rules(state.moment) or has_own_rule(moment, count.what))
-    if None in count.missing and is_known and _needs_own_entry(state, server):
-        if committed < log.last_index:
+    follows_raft = not (count.is_changed or _is_rule_unknown(state, count))
+    # Students discover the rule about old entries themselves (§5.4.2).
+    explains_wait = follows_raft and not moment.staging.is_lesson
+    if None in count.missing and follows_raft:
+        if explains_wait and committed < log.last_index:
             newer = f"an entry from term {term}" if "terms" in state.details else "a newer entry"
             short = f"needs a term {term} entry" if "terms" in state.details else f"needs {newer}"
             sign = "entry " if state.has_brief_notes else "#"
@@ -164,19 +166,30 @@ def _commit_words(state: StageState, server: Server, count: QuorumCount) -> Iter
         subject = entry.replace("#", "entry ")
         whole = f"{subject}: {copies}"
     if _is_on_ring(state, server, count):
-        yield _need(count, "acknowledgment", subject)
+        if _tells_need(state, count):
+            yield _need(count, "acknowledgment", subject)
     else:
         yield _with_need(state, count, whole, f"{entry}: {copies}", title=entry)
     if server.id not in count.voters:
         yield f"{moment.naming.name(server.id)} doesn't count"
-    if index > max(first, committed + 1) and is_known:
+    if index > max(first, committed + 1) and explains_wait:
         yield f"#{index - 1} is waiting for #{index}"
 
 
-def _needs_own_entry(state: StageState, leader: Server) -> bool:
-    """Return whether a leader has no entry of its term, and could commit with one (§5.4.2)."""
-    count = count_quorum(known_cluster(state.moment, leader.id), leader, Counted.COPIES)
-    return leader.log.last_term != leader.current_term and None not in count.missing
+def _is_rule_unknown(state: StageState, count: QuorumCount) -> bool:
+    return hides_rules(state.moment) or has_own_rule(state.moment, count.what)
+
+
+def _tells_need(state: StageState, count: QuorumCount) -> bool:
+    """Return whether a server waits for nothing but a number of others, and this number is no secret."""
+    moment, secrecy = state.moment, state.moment.secrecy
+    is_secret = (
+        secrecy.hides_conclusions or secrecy.hides_reasoning or moment.staging.withholds_rule
+    )
+    if is_secret or _is_rule_unknown(state, count):
+        return False
+    is_about_number = count.is_plain or not count.is_changed
+    return is_about_number and None not in count.missing and not count.is_reached
 
 
 def _transfer_words(state: StageState, leader: Server) -> Iterator[str]:
@@ -284,22 +297,14 @@ def _narrow_words(count: QuorumCount) -> tuple[str, ...]:
 
 def _with_need(state: StageState, count: QuorumCount, *texts: str, title: str = "") -> NotePart:
     """Add to each wording how many more servers are needed. ``title`` begins the shortest wording."""
-    if state.moment.secrecy.hides_conclusions or hides_rules(state.moment):
+    if not _tells_need(state, count):
         return CountPart(*texts)
-    narrow: tuple[str, ...] = ()
-    if has_own_rule(state.moment, count.what):
-        need = "needs an unknown number"
-    elif None in count.missing:
-        need = "can never get enough"
-    elif not any(count.missing):  # A changed rule or another program has not acted on this count.
-        return CountPart(*texts)
-    else:
-        need, narrow = _missing_words(count), _narrow_words(count)
+    need = _missing_words(count)
     separator = ", " if state.has_brief_notes else " · "
     return CountPart(
         *[f"{text}{separator}{need}" for text in texts],
         f"{title} {need}" if title else need,
-        *narrow,
+        *_narrow_words(count),
     )
 
 

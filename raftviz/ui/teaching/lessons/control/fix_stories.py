@@ -54,7 +54,10 @@ def run_at_end(
     """Return a run after its last move, with the other details that the lesson's session ``home`` shows."""
     known = of_story(home.spoilers.secrecy)
     secrecy = attrs.evolve(
-        known, details=known.details - withheld, withheld=known.withheld | withheld
+        known,
+        details=known.details - withheld,
+        withheld=known.withheld | withheld,
+        hides_reasoning=True,
     )
     run = ContinuationSession(played.checker, played.stops, played.texts, secrecy)
     run.title = home.title

@@ -14,6 +14,7 @@ from raftviz.core.sim.staging import (
 from raftviz.ui.stage.model.cards.notes import RowNote, fact_wordings, facts_of, note_of, wordings
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
+from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE
 from raftviz.ui.stage.model.state import stage_state
 from tests.ui.stage.card_lines import line_faults
 from tests.ui.stage.logs.tables import all_words, moments, now, table_at
@@ -87,11 +88,12 @@ def test_a_count_of_copies_does_not_name_a_lagging_learner():
     ("script", "variant", "text"),
     [
         (ASKS, '"wins: votes >= 4"', "votes from S1 S2 · needs 2 more"),
-        (ASKS, '"wins: votes > servers"', "votes from S1 S2 · can never get enough"),
+        (ASKS, '"wins: votes > servers"', "votes from S1 S2"),
+        (ASKS, "refusal_is_veto", "votes from S1 S2"),
         (ASKS, "votes_counted_not_set", "2 votes · needs 1 more"),
         (OLD, "commit_any_term", "#1 acknowledged by S1 · needs 2 more"),
-        (OLD, "old_entries_block", "#1 acknowledged by S1 · can never get enough"),
-        (OLD, '"commits: copies >= 4 and entryTerm == currentTerm"', NOTES[OLD]),
+        (OLD, "old_entries_block", "#1 acknowledged by S1"),
+        (OLD, '"commits: copies >= 4 and entryTerm == currentTerm"', "#1 acknowledged by S1"),
         (JOINT, "even_majority", "#3 acknowledged by S1 · needs 2 more new voters"),
         (
             JOINT,
@@ -113,7 +115,54 @@ def test_a_count_does_not_reveal_a_hidden_bug():
 def test_a_count_does_not_run_the_function_of_a_user():
     world = after(WROTE)
     world.history.own_rules = {"replicated_index": pytest.fail}
-    assert parts(now(world)) == ("#1 acknowledged by S1 · needs an unknown number",)
+    assert parts(now(world)) == ("#1 acknowledged by S1",)
+
+
+def test_a_lesson_does_not_tell_the_rule_about_old_entries():
+    old, newer = (
+        attrs.evolve(now(after(script)), staging=Staging(is_lesson=True))
+        for script in (OLD, f"{OLD}; request x=2 to S1")
+    )
+    assert (parts(old), parts(newer)) == ((), ("#2 acknowledged by S1 · needs 2 more",))
+
+
+def test_a_count_does_not_tell_a_rule_that_students_will_have_to_find():
+    moment = attrs.evolve(now(after(WROTE)), staging=Staging(withholds_rule=True))
+    assert parts(moment) == ("#1 acknowledged by S1",)
+
+
+BEHIND = f"{WROTE}; copy S1 -> S2 S3; crash S1; elect S4 with S2"
+
+
+@pytest.mark.parametrize(
+    ("script", "variant"),
+    [
+        (ASKS, "refusal_is_veto"),
+        (ASKS, '"wins: votes >= 4"'),
+        (OLD, "old_entries_block"),
+        (WROTE, "commit_needs_all"),
+        (BEHIND, '"up_to_date: lastLogIndex >= myLastIndex"'),
+    ],
+)
+def test_rules_that_have_done_the_same_look_alike_while_students_try_them(script, variant):
+    def shown(world):
+        moment = attrs.evolve(now(world), secrecy=Secrecy(hides_reasoning=True))
+        return stage_state(moment).tallies, [row.note for row in table_at(moment).rows]
+
+    assert shown(after(script, variant)) == shown(after(script))
+
+
+@pytest.mark.parametrize("hidden", [(), ("no_log_check",)])
+def test_a_voter_that_ignores_logs_shows_no_comparison(hidden):
+    world = after(BEHIND, "no_log_check")
+    world.history.hidden_variants = frozenset(hidden)
+    assert {*parts(now(world), 2)} - {CHANGED_RULE} == {"✓ votes for S4"}
+
+
+def test_a_refusal_by_a_changed_rule_does_not_name_the_term_as_its_reason():
+    world = after("cluster 3; whiteboard on; elect S1 with S2", "vote_needs_better_log")
+    secrecy = Secrecy(withheld=frozenset({"bugs"}))
+    assert parts(attrs.evolve(now(world), secrecy=secrecy), 2) == ("✗ rejects S1",)
 
 
 @pytest.mark.parametrize("secrecy", [OPEN_QUESTION, Secrecy(phase=Phase.PENDING)])
