@@ -6,6 +6,7 @@ from raftviz.core.explain.harms.visible_harm import ticket_words
 from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.decisions.decision import DELETE, NO_ENTRY, OpenDecision
 from raftviz.core.sim.history import Moment
@@ -210,6 +211,10 @@ def _of_recovery(delay: GoalDelay, start: World) -> list[str]:
         # The times count from the decision. With the clock, a client has already waited before it.
         further = "" if start.network.is_whiteboard else "another "
         cost = f"for {further}{_duration(delay.waited_us)}"
+        leader = leader_of(delay.yours.world.hosts) if delay.goal.is_leader else None
+        last_term = max(host.server.current_term for host in start.hosts.values())
+        if leader and (term := leader.server.current_term) > last_term:
+            cost += f", until {STANDARD_NAMING.name(leader.id)} wins a new election in term {term}"
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:

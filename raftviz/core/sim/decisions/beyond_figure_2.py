@@ -74,10 +74,10 @@ def about_read(
     agreed = {me.id, *confirmed, *([flight.source] if read.is_fresh else [])}
     count = count_quorum(cluster, me, Counted.READ, pending.round, agreed=agreed)
     leadership = say(
-        "{servers} had confirmed {your} <term> since the read arrived (a <majority> is {needed})",
+        "{servers} had confirmed {your} <term> since the read arrived ({majority})",
         servers=d.agreeing_servers(count),
         your=YOUR,
-        needed=count.needed_text,
+        majority=d.majority_words(count),
     )
     if pending not in after.role.tasks.reads:
         right, case = YES, d.READ_CONFIRMED

@@ -148,6 +148,8 @@ class OpenDecision:
     - ``unlisted`` are the entries that a leader appends only after its commit. No question lists them among
       the ``answers``, but scenarios and stored work can name them.
     - ``clause`` is Raft's reason in the past tense. It contains the phrases ``YOU`` and ``YOUR``.
+    - If ``clause`` states a rule, ``facts`` has only the facts of this case. It replaces the clause while a
+      lesson ``withholds_rule``, because students have yet to find it.
     - ``is_trivial`` is true for routine, such as a heartbeat of the known leader that changes nothing.
     - ``safe_commit`` says how far the server could commit without a risk, even if Raft commits less.
     - ``safe_without_saving`` says why the server could respond before its write, even though Raft waits.
@@ -171,6 +173,8 @@ class OpenDecision:
     read: WaitingRead | None = None
     unlisted: tuple[int, ...] = ()
     untaught: Ideas = attrs.field(default=frozenset(), eq=False, repr=False)
+    facts: Phrase = attrs.field(default=NOTHING_SAID, eq=False, repr=False)
+    withholds_rule: bool = attrs.field(default=False, eq=False, repr=False)
 
     @property
     def term(self) -> int:
@@ -208,7 +212,8 @@ class OpenDecision:
 
     def reason(self, *, as_you: bool = True) -> Phrase:
         """Return the clause with Raft's reason. It calls the server “you”, or by its name."""
-        me, clause = mention(self.server.id), self.clause.without(*self.untaught)
+        clause = self.facts if self.withholds_rule and self.facts else self.clause
+        me, clause = mention(self.server.id), clause.without(*self.untaught)
         if as_you:
             return clause
         while pronoun := next((part for part in clause.walk() if part in (YOU, YOUR)), None):
@@ -248,6 +253,14 @@ def has_no_entries(message: Message, receiver: Server) -> bool:
         ):
             return not receiver.log.last_index
     return False
+
+
+def majority_words(count: QuorumCount) -> Phrase:
+    """Say how large a majority is, such as “a majority is 3”."""
+    if not count.members.outgoing:
+        return say("a <majority> is {needed}", needed=count.needed_text)
+    old, new = (f"{group.needed} of the {len(group.voters)}" for group in count.groups)
+    return say("a <majority> takes {old} old voters as well as {new} new ones", old=old, new=new)
 
 
 def agreeing_servers(count: QuorumCount) -> Phrase:

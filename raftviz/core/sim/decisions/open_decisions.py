@@ -25,7 +25,9 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.rules import RULES, first_conflict, replicated_index
 from raftviz.raft.sentences import (
+    NOTHING_SAID,
     Phrase,
+    Text,
     needing,
     say,
 )
@@ -112,11 +114,18 @@ class _Arrival:
             yield self._save()
 
     def _yes_or_no(
-        self, name: str, right: int, case: Case, clause: Phrase, *, is_trivial: bool = False
+        self,
+        name: str,
+        right: int,
+        case: Case,
+        clause: Phrase,
+        facts: Phrase = NOTHING_SAID,
+        *,
+        is_trivial: bool = False,
     ) -> OpenDecision:
         flight, me = self._flight, self._me
         return OpenDecision(
-            name, flight, me, self._members, (YES, NO), right, case, clause, is_trivial
+            name, flight, me, self._members, (YES, NO), right, case, clause, is_trivial, facts=facts
         )
 
     def _stale(self, what: str, term: int) -> Phrase:
@@ -159,37 +168,44 @@ class _Arrival:
             if not is_same:
                 return self._yes_or_no(d.VOTE, NO, d.ALREADY_VOTED, clause)
             if why.GRANT_VOTE in self._reasons:
-                clause = say(
+                reason = say(
                     "{clause}, and repeating that answer isn't a second <vote>", clause=clause
                 )
-                return self._yes_or_no(d.VOTE, YES, d.SAME_CANDIDATE, clause)
+                return self._yes_or_no(d.VOTE, YES, d.SAME_CANDIDATE, reason, facts=clause)
         return self._vote_by_logs(request)
 
-    def _vote_by_logs(self, request: RequestVoteRequest) -> OpenDecision:
-        me, log, sender = self._me, self._me.log, self._sender
+    def _logs_words(self, request: RequestVoteRequest, its_log: Text) -> Phrase:
+        log = self._me.log
         if not request.last_log_index:
-            logs = say("it was empty")
-        elif not log.last_index:
-            logs = say("{your} log was empty", your=YOUR)
-        elif request.last_log_term != log.last_term:
-            logs = say(
-                "it ended in <term> {term} and {your} log ended in term {my_term}",
+            return say("{its_log} was empty", its_log=its_log)
+        if not log.last_index:
+            return say("{your} log was empty", your=YOUR)
+        if request.last_log_term != log.last_term:
+            return say(
+                "{its_log} ended in <term> {term} and {your} log ended in term {my_term}",
+                its_log=its_log,
                 term=request.last_log_term,
                 your=YOUR,
                 my_term=log.last_term,
             )
-        else:
-            logs = say(
-                "it ended at index {index} and {your} log ended at index {my_index}, both in <term> {term}",
-                term=log.last_term,
-                index=request.last_log_index,
-                your=YOUR,
-                my_index=log.last_index,
-            )
+        return say(
+            "{its_log} ended at index {index} and {your} log ended at index {my_index}, both in <term> {term}",
+            its_log=its_log,
+            term=log.last_term,
+            index=request.last_log_index,
+            your=YOUR,
+            my_index=log.last_index,
+        )
+
+    def _vote_by_logs(self, request: RequestVoteRequest) -> OpenDecision:
+        me, log, sender = self._me, self._me.log, self._sender
+        logs = self._logs_words(request, "it")
+        facts = self._logs_words(request, say("{sender}'s log", sender=sender))
         if why.GRANT_VOTE not in self._reasons:
             clause = say("{sender}'s log was behind: {logs}", sender=sender, logs=logs)
-            return self._yes_or_no(d.VOTE, NO, d.LOG_OUTDATED, clause)
+            return self._yes_or_no(d.VOTE, NO, d.LOG_OUTDATED, clause, facts)
         clause = say("{you} hadn't <voted> in <term> {term}", you=YOU, term=request.term)
+        asked = say("{sender} was a <candidate> in <term> {term}", sender=sender, term=request.term)
         if (request.last_log_index, request.last_log_term) != (log.last_index, log.last_term):
             clause = say(
                 "{clause}[, and {sender}'s log was at least as up-to-date ({logs})]",
@@ -197,32 +213,34 @@ class _Arrival:
                 sender=sender,
                 logs=needing("log_checks", logs),
             )
+            logs = needing("log_checks", self._logs_words(request, "its log"))
+            asked = say("{asked}[; {logs}]", asked=asked, logs=logs)
         elif not d.has_no_entries(request, me):
             logs = needing("log_checks", "both logs ended with the same entry")
             clause = say("{clause}[, and {logs}]", clause=clause, logs=logs)
-        return self._yes_or_no(d.VOTE, YES, d.LOG_UP_TO_DATE, clause)
+        return self._yes_or_no(d.VOTE, YES, d.LOG_UP_TO_DATE, clause, asked)
 
     def _lead(self, response: RequestVoteResponse, role: Candidate) -> OpenDecision:
         if response.term < self._term:
             return self._yes_or_no(d.LEAD, NO, d.STALE_VOTE, self._stale("response", response.term))
         granted = role.tally | ({self._flight.source} if response.vote_granted else set())
         count = count_quorum(self._cluster, self._me, Counted.VOTES, agreed=granted)
-        clause = say(
-            "{you} had <votes> from {voters} in <term> {term}, and a majority is {needed}",
+        facts = say(
+            "{you} had <votes> from {voters} in <term> {term}",
             you=YOU,
             voters=d.agreeing_servers(count),
             term=self._term,
-            needed=count.needed_text,
         )
+        clause = say("{facts}, and {majority}", facts=facts, majority=d.majority_words(count))
         if why.WIN_ELECTION in self._reasons:
-            return self._yes_or_no(d.LEAD, YES, d.ENOUGH_VOTES, clause)
+            return self._yes_or_no(d.LEAD, YES, d.ENOUGH_VOTES, clause, facts)
         if response.vote_granted and self._flight.source in role.granted:
             clause = say(
                 "{clause} ({sender}'s <vote> only counts once)",
                 clause=clause,
                 sender=self._sender,
             )
-        return self._yes_or_no(d.LEAD, NO, d.TOO_FEW_VOTES, clause)
+        return self._yes_or_no(d.LEAD, NO, d.TOO_FEW_VOTES, clause, facts)
 
     def _about_entries(self, request: AppendEntriesRequest) -> Iterator[OpenDecision]:
         log, before = self._me.log, request.prev_log_index
@@ -345,8 +363,9 @@ class _Arrival:
         clause = say("{sender}'s <commit> index was {told}", sender=self._sender, told=told)
         if told <= checked:
             clause = say(
-                "{clause}, and a <follower> commits as far as its leader has, but no further",
+                "{clause}[, and {match}]",
                 clause=clause,
+                match=needing("log_checks", "the request proved that the logs match that far"),
             )
             return self._commit(d.LEADER_COMMIT, clause, is_trivial=is_trivial)
         clause = say(
@@ -366,16 +385,16 @@ class _Arrival:
         stored = max(stored, after.commit_index)
         holders = [server for server in matches if matches[server] >= max(stored, known + 1)]
         count = count_quorum(self._cluster, self._me, Counted.COPIES, agreed=holders)
+        facts = say(
+            "as far as {you} knew, {index:entry} was {only}on {holders}",
+            only="only " if stored <= known < max(matches.values()) else "",
+            you=YOU,
+            index=max(stored, known + 1),
+            holders=d.agreeing_servers(count),
+        )
         if stored <= known:
             case = d.TOO_FEW_COPIES
-            clause = say(
-                "as far as {you} knew, {index:entry} was {only}on {holders}, and a <majority> is {majority}",
-                only="only " if max(matches.values()) > known else "",
-                you=YOU,
-                index=known + 1,
-                holders=d.agreeing_servers(count),
-                majority=count.needed_text,
-            )
+            clause = say("{facts}, and {majority}", facts=facts, majority=d.majority_words(count))
         elif after.commit_index == known:
             case = d.EARLIER_TERM
             clause = say(
@@ -403,7 +422,7 @@ class _Arrival:
                 clause = say(
                     "{clause}, so committing it also commits all the earlier entries", clause=clause
                 )
-        return self._commit(case, clause, is_trivial=False)
+        return attrs.evolve(self._commit(case, clause, is_trivial=False), facts=facts)
 
     def _save(self) -> OpenDecision:
         after, durable = self._raft.server, self._host.disk.durable

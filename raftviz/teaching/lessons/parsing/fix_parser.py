@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.lessons.parsing.directive import MISSING_COLON, Directive
 from raftviz.teaching.lessons.parsing.question_lines import OPTION_START, joined_lines, with_hyphens
 
 MOST_RULES = 5
@@ -31,6 +31,7 @@ _SETTINGS = ("attack", "failed")
 _OPTION_SETTINGS = ("rule", "because", "believes")
 _OPTION = re.compile(r"-\s*(?:\[\s?(?P<mark>[xX]?)\s?\])?(?P<rest>.*)")
 _OPTION_SETTING = re.compile(r"`(\w+)[:：]([^`]*)`")
+_WITHOUT_COLON = re.compile(rf"`({'|'.join(_OPTION_SETTINGS)})\s")
 
 
 def parse_fix(
@@ -105,6 +106,8 @@ def _option(
 
 def _settings_of(directive: Directive, at: int, rule: str) -> dict[str, list[str]]:
     """Return the values of each setting at the end of a rule. A setting can be repeated."""
+    if bare := _WITHOUT_COLON.search(rule):
+        raise directive.error(MISSING_COLON.format(bare[1]), at)
     values: dict[str, list[str]] = {key: [] for key in _OPTION_SETTINGS}
     for key, value in _OPTION_SETTING.findall(rule):
         if key not in values:

@@ -115,7 +115,8 @@ class BlockRunner:
         arrival = None if question.decision else find_arrival(session.history, start, question)
         if arrival and (decision := arrival.decision_for(question)):
             # Each decision depends on terms, so it names them even if the step hides them.
-            decision = attrs.evolve(decision, untaught=step.step.details.untaught - {"terms"})
+            untaught, withholds = step.step.details.untaught - {"terms"}, step.step.precedes_fix
+            decision = attrs.evolve(decision, untaught=untaught, withholds_rule=withholds)
             question = question.posed(decision, len(session.moment.servers))
             self.run_to(*arrival.on_its_way(start))
         step.posed[step.block_index] = question

@@ -65,8 +65,11 @@ def _rule_of(change: str) -> str:
 
 
 def change_of(decision: d.OpenDecision, answer: int) -> str:
-    """Return a change that lacks the rule which an answer breaks. It is empty unless the answer is unsafe."""
-    if not decision.is_unsafe(answer):
+    """Return a change that lacks the rule which an answer breaks.
+
+    It is empty unless the answer is unsafe, and while a lesson withholds the rule.
+    """
+    if decision.withholds_rule or not decision.is_unsafe(answer):
         return ""
     if decision.case is d.UNSAVED and isinstance(decision.flight.message, RequestVoteRequest):
         return _UNSAVED_VOTE
