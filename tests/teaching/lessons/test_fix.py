@@ -11,6 +11,7 @@ from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.attacks import attack_for
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
+from raftviz.ui.teaching.decisions.missing_rule import change_of
 from tests.teaching.lessons.sample_fixes import (
     ATTACK,
     BODY,
@@ -20,6 +21,7 @@ from tests.teaching.lessons.sample_fixes import (
     FOREVER,
     HEAD,
     IDEA,
+    LATER,
     OTHERS,
     RAFTS,
     VETO,
@@ -183,3 +185,34 @@ def test_an_attack_with_the_clock_is_replayed():
     run.go(1)
     outcomes = [trial(run, option).outcome for option in range(3)]
     assert outcomes == [RuleOutcome.HARM, RuleOutcome.COUNTERED, RuleOutcome.HOLDS]
+
+
+COPIES = """
+# Commit
+
+You're S1.
+
+```{do}
+branch "a booking" from "start"
+elect S1 with S2 S3
+request "book Bob" to S1 from C1
+copy S1 -> S2
+```
+
+```{decide}
+message: AppendEntriesResponse S2 -> S1
+decision: commit
+```
+"""
+
+
+@pytest.mark.parametrize(
+    ("body", "step", "names_rule"), [(ATTACK + COPIES + FIX, 2, False), (ATTACK + FIX + COPIES, 3, True)]
+)
+def test_a_decision_names_rafts_rule_only_after_fix_it(body, step, names_rule):
+    run = start_lesson(body + LATER, HEAD)
+    run.go(step + 1)
+    (answer,) = run.steps[step].answers.values()
+    assert "S1 and S2" in answer.question.because
+    assert ("majority" in answer.question.because) is names_rule
+    assert bool(change_of(answer.decision, 1)) is names_rule

@@ -75,7 +75,8 @@ def test_a_delay_within_a_move_is_counted_in_messages():
 
 def test_the_clock_measures_the_delay_after_a_move_that_has_failed():
     *_, found = decided("elect S1 with S2 S3", 2, "vote", NO)
-    assert re.fullmatch(rf"The cluster has no leader for \d+ ms\. {RECOVERS}", found.yours.ending)
+    delay = r"The cluster has no leader for \d+ ms, until S3 wins a new election in term 2\."
+    assert re.fullmatch(f"{delay} {RECOVERS}", found.yours.ending)
 
 
 @pytest.mark.parametrize("voters", ["S2 S3", "S2 S3 S4"])

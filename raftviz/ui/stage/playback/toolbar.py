@@ -77,7 +77,8 @@ class Toolbar(QFrame):
         actions["whiteboard"].changed.connect(self._show_mode)
         actions["rules"].changed.connect(self._fit_rules)
         actions["heal"].enabledChanged.connect(self._show_partition_or_heal)
-        actions["undo"].enabledChanged.connect(self._show_undo)
+        self._undo = actions["undo"]  # Each look-up in the table would update the entry.
+        self._undo.enabledChanged.connect(self._show_undo)
         self._show_mode()
         self._show_undo()
         self._show_partition_or_heal()
@@ -94,7 +95,7 @@ class Toolbar(QFrame):
         self._show_undo()
 
     def _show_undo(self) -> None:
-        self._buttons["undo"].setVisible(self._has_cluster and self._actions["undo"].isEnabled())
+        self._buttons["undo"].setVisible(self._has_cluster and self._undo.isEnabled())
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:

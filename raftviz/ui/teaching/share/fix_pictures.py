@@ -9,6 +9,7 @@ from raftviz.ui.teaching.lessons.cards.fix_cards import LET_RAFTVIZ_ATTACK, TRY_
 from raftviz.ui.teaching.lessons.control.fix_stories import (
     attack_at_end,
     run_at_end,
+    shown_replay,
     trial_stories,
     verdict_of,
 )
@@ -27,7 +28,7 @@ def prepared_fix(pictures: StagePictures, home: Session, fix: Fix, attack: Attac
             stories.append({"playback": playback, **ending})
         verdict = verdict_of(trial.outcome, attack)
         rules.append({"text": option.text, "stories": stories, "verdict": verdict})
-    held = run_at_end(try_rule(fix, fix.rafts_option, attack).replay, home)
+    held = run_at_end(shown_replay(try_rule(fix, fix.rafts_option, attack)), home)
     return {
         "text": fix.question,
         "attack": pictures.stage(resting_picture(attack_at_end(attack, home))),

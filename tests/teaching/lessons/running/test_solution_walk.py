@@ -7,6 +7,7 @@ from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
+from tests.teaching.lessons import sample_fixes
 from tests.teaching.lessons.sample_lessons import HEAD
 
 QUESTION = """
@@ -38,6 +39,9 @@ S3 is down.
 SOLUTION = "\n```{solution}\ncrash S2\nrun 1ms\ncrash S3\n```\n"
 
 
+EXPLAINED_BUG = "\n# The bug\n\nS3 [forgot its vote](variant:vote_reset_in_term).\n"
+
+
 def run_of(steps: str) -> LessonRun:
     return LessonRun(read_lesson(HEAD + steps, "own"))
 
@@ -66,9 +70,8 @@ def test_the_walk_ends_at_a_step_without_a_solution() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("shipped")
 def test_no_part_names_a_bug_that_was_hidden_at_its_start() -> None:
-    lesson = catalog.read_file(catalog.find_lesson("a-leader-falls"))
+    lesson = read_lesson(sample_fixes.HEAD + sample_fixes.ATTACK + EXPLAINED_BUG, "test")
     run, hidden = LessonRun(lesson), set[str]()
     for part in walk(run, range(len(lesson.steps))):
         hidden |= (at_start := hidden_variants(lesson, part.start.state.steps))

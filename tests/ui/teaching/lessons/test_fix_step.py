@@ -143,9 +143,9 @@ def test_the_lesson_names_the_rule_only_after_it_has_held(student):
     assert student.place.buttons.on.isEnabled()
 
 
-def test_show_me_plays_rafts_rule(student):
+def test_show_me_plays_rafts_rule_until_it_has_elected_another_leader(student):
     student.press(student.place.buttons.show_me)
-    assert (student.lessons.run.current.is_done, student.leaders) == (True, {1})
+    assert (student.lessons.run.current.is_done, student.leaders) == (True, {2})
 
 
 def test_the_next_step_continues_the_lessons_own_cluster(student):
@@ -184,4 +184,4 @@ def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):
     student.choose(FOREVER)
     assert "no stored run" in words(student.place)
     student.choose(RAFTS)
-    assert (student.lessons.run.current.is_done, student.leaders) == (True, {1})
+    assert (student.lessons.run.current.is_done, student.leaders) == (True, {2})

@@ -14,7 +14,7 @@ from raftviz.ui.teaching.decisions.cards import verdict_label
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
-from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, verdict_of
+from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, shown_replay, verdict_of
 
 LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
 
@@ -88,11 +88,11 @@ class HeldCard(StepCard):
     """Says that the rule has held. The lesson's text below it names the rule."""
 
     def __init__(self, trials: FixTrials) -> None:
-        fix = trials.fix
+        ending = shown_replay(trials.of(trials.rafts)).ending
         super().__init__(
             "",
-            _rule_label(fix.rafts_option, has_held=True),
-            text_label(fix.failed, tone="good", scale=TASK_SCALE, bold=True),
+            _rule_label(trials.fix.rafts_option, has_held=True),
+            text_label(ending, tone="good", scale=TASK_SCALE, bold=True),
             text_label(verdict_of(RuleOutcome.HOLDS, trials.attack), scale=PROSE_SCALE),
         )
         self.remove_box()

@@ -77,11 +77,11 @@ class FixController(QObject):
 
     def _resting_run(self, run: "LessonRun") -> "Session":
         from raftviz.teaching.lessons.running.rule_trials import FixTrials
-        from raftviz.ui.teaching.lessons.control.fix_stories import attack_at_end, run_at_end
+        from raftviz.ui.teaching.lessons.control.fix_stories import attack_at_end, run_at_end, shown_replay
 
         self.trials = trials = self.trials or FixTrials(run)
         if run.current.is_done:
-            return run_at_end(trials.of(trials.rafts).replay, run.session)
+            return run_at_end(shown_replay(trials.of(trials.rafts)), run.session)
         return attack_at_end(trials.attack, run.session)
 
     def _report(self, error: ScriptError) -> None:

@@ -7,6 +7,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.plurals import counted
+from raftviz.teaching.classes.what_if.after_attack import with_recovery
 from raftviz.teaching.lessons.running.attacks import Attack
 from raftviz.teaching.lessons.running.rule_trials import PlayedAttack, RuleOutcome, RuleTrial
 from raftviz.ui.stage.model.cards.figures import still_table
@@ -67,6 +68,11 @@ def run_at_end(
     return run
 
 
+def shown_replay(trial: RuleTrial) -> PlayedAttack:
+    """Return the replay of the attack. Under Raft's rule, the cluster goes on to do its job."""
+    return with_recovery(trial.replay) if trial.option.is_rafts else trial.replay
+
+
 def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideStory]:
     """Return the replay of the attack, and then raftviz's own attack if there is one."""
     replay = replay_story(trial, attack, home)
@@ -76,13 +82,14 @@ def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideS
 def replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
     """Return the story in which the attack meets the chosen rule."""
     is_harm = trial.outcome is RuleOutcome.HARM
-    run = run_at_end(trial.replay, home, _TELLING, is_harm=is_harm)
+    replay = shown_replay(trial)
+    run = run_at_end(replay, home, _TELLING, is_harm=is_harm)
     opening = _about(attack, "{Whose} attack, with this rule:")
     if is_harm:
         cause = f"{verdict_of(trial.outcome, attack)} {trial.option.because}"
-        return _story(run, opening, trial.replay.ending, cause, "broken")
+        return _story(run, opening, replay.ending, cause, "broken")
     cause = _about(attack, "{Whose} attack fails. But does this rule work in every run?")
-    return _story(run, opening, trial.replay.ending, cause, "good")
+    return _story(run, opening, replay.ending, cause, "good")
 
 
 def counter_story(trial: RuleTrial, home: Session) -> SideStory:
