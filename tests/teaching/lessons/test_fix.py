@@ -207,7 +207,8 @@ decision: commit
 
 
 @pytest.mark.parametrize(
-    ("body", "step", "names_rule"), [(ATTACK + COPIES + FIX, 2, False), (ATTACK + FIX + COPIES, 3, True)]
+    ("body", "step", "names_rule"),
+    [(ATTACK + COPIES + FIX, 2, False), (ATTACK + FIX + COPIES, 3, True)],
 )
 def test_a_decision_names_rafts_rule_only_after_fix_it(body, step, names_rule):
     run = start_lesson(body + LATER, HEAD)

@@ -2,7 +2,6 @@
 
 import pytest
 
-from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun

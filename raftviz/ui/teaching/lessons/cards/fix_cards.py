@@ -14,7 +14,12 @@ from raftviz.ui.teaching.decisions.cards import verdict_label
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
-from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, shown_replay, verdict_of
+from raftviz.ui.teaching.lessons.control.fix_stories import (
+    OWN_ATTACK,
+    SOLUTIONS_ATTACK,
+    shown_replay,
+    verdict_of,
+)
 
 LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
 

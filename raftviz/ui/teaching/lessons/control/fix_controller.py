@@ -77,7 +77,11 @@ class FixController(QObject):
 
     def _resting_run(self, run: "LessonRun") -> "Session":
         from raftviz.teaching.lessons.running.rule_trials import FixTrials
-        from raftviz.ui.teaching.lessons.control.fix_stories import attack_at_end, run_at_end, shown_replay
+        from raftviz.ui.teaching.lessons.control.fix_stories import (
+            attack_at_end,
+            run_at_end,
+            shown_replay,
+        )
 
         self.trials = trials = self.trials or FixTrials(run)
         if run.current.is_done:
