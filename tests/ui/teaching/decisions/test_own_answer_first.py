@@ -324,7 +324,7 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(
     window = person.window
     monkeypatch.setattr(window.lessons.steps, "follows_page", lambda: True)
     assert window.lessons.open("what-must-be-on-disk")
-    window.lessons.steps.begin_at(2)
+    window.lessons.steps.begin_at(1)
     decide(person, NO)
     main = view(person).main
     qtbot.waitUntil(lambda: window.focusWidget() is main)
