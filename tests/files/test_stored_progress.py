@@ -47,7 +47,7 @@ REBUILT_STEPS = {
 }
 """Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
 
-ADDED_STEPS = {12: set(), 13: set(), 14: set()}
+ADDED_STEPS = {edition: {"the-old-leader-tries-again"} for edition in (12, 13, 14)}
 """The steps each edition is missing. They count as finished if a student's place lies after them."""
 
 _DELETED = "click-every-entry-that-will-be-deleted-if-any"
@@ -61,6 +61,9 @@ _OF_LESSON_13 = {"ticket-for-a-late-repetition": {"ticket-for-a-late-repetition"
 
 ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7 | _OF_LESSON_13, 14: {}}
 """The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
+
+ANSWERED_IN_ADDED_STEPS = {"the-cut-heals": {"the-old-leader-reaches-the-other-side": [2, True]}}
+"""The step of a stored place, and the answers that the lesson gives in the added steps before it."""
 
 
 with_editions = pytest.mark.parametrize("edition", EDITIONS)
@@ -201,7 +204,7 @@ def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, st
     if expected["step"] not in resumable - REBUILT_STEPS[edition]:
         assert resumed is None
         return
-    answers = {}
+    answers = dict(ANSWERED_IN_ADDED_STEPS.get(expected["step"], {}))
     for question, answer in expected["answers"].items():
         answers |= ANSWERED_BY_LESSON[edition].get(question, {question: answer})
     assert resumed == expected | {"answers": answers}
