@@ -35,7 +35,7 @@ _ALL_HIDDEN = TextLook("", 12, align=1)
 """These three have no symbol. An empty tile alone would look like a checkbox."""
 
 _KEY_WORDS: dict[Look, tuple[str, ...]] = {
-    _KNOWN: ("this server knows it's committed", "known to be committed", "committed"),
+    _KNOWN: ("this server knows it's committed", "known to be committed"),
     _OPEN: ("it doesn't know yet", "not known yet"),
     _HIDDEN: (HIDDEN.format("known commits"),),
     _ALL_HIDDEN: (HIDDEN.format("known commits"),),

@@ -19,7 +19,7 @@ from raftviz.core.explain.findings.election import ShownElection, shown_election
 from raftviz.core.explain.findings.receipts import rival_receipts, with_torn_tickets
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
-from raftviz.core.explain.wordings.bug_text import badge_words, lesson_badge
+from raftviz.core.explain.wordings.bug_text import WRONG_RULE, badge_words, lesson_badge
 from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.properties.lost_tickets import lost_bookings
 from raftviz.core.properties.properties import Violation
@@ -34,6 +34,7 @@ from raftviz.core.sim.members import cluster_at
 from raftviz.core.sim.moment_counts import has_own_rule, known_variants
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.core.sim.secrecy.viewpoint import as_seen
+from raftviz.core.sim.staging import ONLY_WATCHING
 from raftviz.raft.messages import RequestVoteRequest, RequestVoteResponse
 from raftviz.ui.stage.model.clients import ClientState, client_states
 from raftviz.ui.stage.model.kept_details import DetailId, KeptDetails
@@ -156,6 +157,10 @@ def quieted(state: StageState) -> StageState:
     if badge and not state.kept.has(("bugs",)):
         titles = badge[:-1] if secrecy.features("bugs") else ()
         badge = *titles, lesson_badge(state.moment)
+    # Otherwise, the story of a wrong answer would seem to show what Raft does.
+    is_story = state.moment.staging.permissions is ONLY_WATCHING
+    if not badge and is_story and state.backdrop.network.is_overruled and secrecy.shows("bugs"):
+        badge = (WRONG_RULE,)
     return attrs.evolve(
         state, backdrop=attrs.evolve(state.backdrop, bug_words=badge, is_quiet=True)
     )

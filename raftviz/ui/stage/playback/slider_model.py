@@ -86,7 +86,9 @@ class TermSpan:
         # A recording can lack the event in which a server won.
         if moment.history.is_recording or not (self.had_leader or self.has_candidate):
             return (term,)
-        return f"{term}: {'leader gone' if self.had_leader else 'election'}", term
+        if self.had_leader:  # The term alone would seem to begin again.
+            return f"{term}: leader gone", "no leader"
+        return f"{term}: election", term
 
 
 class TermIndex(BranchIndex):

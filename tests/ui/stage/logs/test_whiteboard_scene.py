@@ -57,7 +57,9 @@ def test_each_row_has_the_commit_index_of_its_server():
     assert [row.body.known for row in rows] == [1, 0, 1, 0, 0]
 
 
-@pytest.mark.parametrize(("width", "words"), [(600, "committed"), (800, "known to be committed")])
+@pytest.mark.parametrize(
+    ("width", "words"), [(600, "known to be committed"), (800, "known to be committed")]
+)
 def test_the_key_has_room_for_all_of_its_words(width, words):
     offers = offers_of(board(COMMITTED), LogsRoom(width, 540, has_buttons=True))
     pieces = logs_pieces(offers.table, offers.grid)
@@ -458,7 +460,7 @@ def test_the_label_of_a_fate_does_not_cover_the_second_line():
 
 def test_a_candidate_keeps_its_count_beside_who_can_win():
     note = with_answers(board("elect S5; elect S1 with S2 S3")).rows[4].note
-    assert note.lines[0] == "has its own vote · needs 2 more"
+    assert note.lines[0] == "has its own vote"
     assert "win" in note.lines[1]
 
 

@@ -86,7 +86,7 @@ def test_no_color_reveals_a_leader_while_roles_are_hidden(
 def test_the_part_that_the_last_event_has_begun_is_visible(shared_window: SharedWindow) -> None:
     slider = shared_window.open(board(f"{COMMITTED}; crash S1")).window.play_bar.slider
     left, right, _, wordings = slider.parts()[-1]
-    assert wordings[0] == "term 1: leader gone"
+    assert wordings == ("term 1: leader gone", "no leader")
     assert left + 20 < right <= slider.width()
 
 

@@ -6,6 +6,7 @@ A line names the servers that have agreed only if no tally beside the card does.
 from collections.abc import Iterator, Sequence
 from typing import Self
 
+from raftviz.core.explain.findings.relevance import has_had_leader
 from raftviz.core.sim.host import PAUSED, Host, shown_log
 from raftviz.core.sim.moment_counts import counts_at, has_own_rule, hides_rules, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
@@ -81,8 +82,11 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         return
     cluster = known_cluster(state.moment, host.id)
     (count,) = counts_at(state.moment, host).values()
+    is_defeated = not is_pre_vote and has_had_leader(
+        state.moment, state.all_hosts, server.current_term
+    )
     if _is_on_ring(state, server, count):
-        if _tells_need(state, count):
+        if _tells_need(state, count) and not is_defeated:
             yield _need(count, noun)
         return
     named = short = counted(len(count.counted), noun)
@@ -94,7 +98,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
             named = f"has its own {noun}"
     if state.has_brief_notes:
         named = f"has {short}"
-    yield _with_need(state, count, named, short)
+    yield CountPart(named, short) if is_defeated else _with_need(state, count, named, short)
 
 
 def shows_saving(state: StageState, host: Host) -> bool:

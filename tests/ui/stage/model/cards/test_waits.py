@@ -131,6 +131,10 @@ def test_a_count_does_not_tell_a_rule_that_students_will_have_to_find():
     assert parts(moment) == ("#1 acknowledged by S1",)
 
 
+def test_a_candidate_needs_no_more_votes_once_its_rival_has_won():
+    assert parts(now(after(f"{ASKS}; elect S3 with S4 S5"))) == ("votes from S1 S2",)
+
+
 BEHIND = f"{WROTE}; copy S1 -> S2 S3; crash S1; elect S4 with S2"
 
 
