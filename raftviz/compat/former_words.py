@@ -205,9 +205,8 @@ REWORDED = (
     ("#{index} with this copy confirmed by", "copies of #{index}, counting this one"),
     ("waits at {server}", "awaits {server}"),
     ("{old} old and {new} new voters", "old and"),
-    ("a majority for {server}", "a possible majority for {server}"),
-    ("a majority for {server}", "one possible majority"),
-    ("any majority", "one possible majority"),
+    ("a majority for {server}", "possible majority"),
+    ("any majority", "possible majority"),
     ("can never get enough", ""),
     ("needs an unknown number", ""),
 )

@@ -47,7 +47,7 @@ def test_a_refused_candidate_shows_both_groups_and_both_last_terms():
     caption = told(board(REFUSED))
     assert groups(caption.subject.argument) == {
         "have x=B": {1, 2, 3},
-        "one possible majority": {3, 4, 5},
+        "possible majority": {3, 4, 5},
     }
     assert str(caption.phrase) == (
         "S5 can't win because every majority includes a server whose log is more up-to-date. S3, for example, "
@@ -92,14 +92,14 @@ def test_no_last_terms_are_named_until_a_lesson_has_compared_logs():
 
 def test_votes_that_are_already_given_make_the_argument():
     argument = told(board("elect S1 with S2 S3; elect S5 with S3 S4")).subject.argument
-    assert groups(argument) == {"voted for S1": {1, 2, 3}, "one possible majority": {3, 4, 5}}
+    assert groups(argument) == {"voted for S1": {1, 2, 3}, "possible majority": {3, 4, 5}}
 
 
 def test_half_of_an_even_cluster_is_enough_to_refuse():
     argument = told(
         board(f"{WRITTEN}; copy S1 -> S2; elect S4; elect S4 with S2 S3", "4")
     ).subject.argument
-    assert groups(argument) == {"have x=A": {1, 2}, "one possible majority": {2, 3, 4}}
+    assert groups(argument) == {"have x=A": {1, 2}, "possible majority": {2, 3, 4}}
 
 
 @pytest.mark.parametrize(
@@ -208,14 +208,14 @@ def test_an_open_question_hides_the_majorities_of_the_position():
 
 def test_a_defeat_shows_the_majority_that_the_user_has_chosen():
     argument = told(board(f"{COMMITTED}; elect S4 with S1; reach S4 -> S3")).subject.argument
-    assert (groups(argument)["one possible majority"], argument.witness) == ({1, 3, 4}, 3)
+    assert (groups(argument)["possible majority"], argument.witness) == ({1, 3, 4}, 3)
 
 
 def test_a_spare_server_is_in_no_majority():
     moment = board(f"{WRITTEN}; copy S1 -> S2; elect S3 with S2", "5 members=3").moment
     assert groups(defeat_argument(moment, 3, [2])) == {
         "have x=A": {1, 2},
-        "one possible majority": {2, 3},
+        "possible majority": {2, 3},
     }
 
 
@@ -239,7 +239,7 @@ def test_joint_consensus_has_no_argument():
 
 def test_a_safe_entry_says_why_no_other_log_can_end_in_a_higher_term():
     argument = safety_argument(board(NEWER).moment, PickedEntry(3, 2, 2))
-    assert groups(argument) == {"have x=B": {1, 2, 3}, "one possible majority": {3, 4, 5}}
+    assert groups(argument) == {"have x=B": {1, 2, 3}, "possible majority": {3, 4, 5}}
     assert "its log ends in a later term than S4's (2 vs. 1)" in str(argument.phrase)
     assert "No log without x=B ends in a term above 2" in str(argument.phrase)
 

@@ -10,7 +10,7 @@ from raftviz.raft.sentences import Phrase, say
 _MOST_SERVERS = 15
 """In a larger cluster, the ring has no room for the groups."""
 
-POSSIBLE_MAJORITY = "one possible majority"
+POSSIBLE_MAJORITY = "possible majority"
 """The name of a group that is only an example. It has no term's color, because it has elected no one."""
 
 

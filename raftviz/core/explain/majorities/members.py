@@ -4,13 +4,17 @@ from collections.abc import Collection, Iterable
 
 from raftviz.core.explain.findings.member_changes import server_list
 from raftviz.core.explain.findings.relevance import are_members_settled
-from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGroup, premises_of
+from raftviz.core.explain.majorities.argument import (
+    POSSIBLE_MAJORITY,
+    MajorityArgument,
+    ServerGroup,
+    premises_of,
+)
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.raft.addresses import Naming
 from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.raft.sentences import say
-from raftviz.raft.server import Leader
 
 OLD_TINT, NEW_TINT = -1, -2
 """They take the place of a group's term, because a list of voters belongs to no term."""
@@ -49,23 +53,13 @@ def member_majorities(moment: Moment) -> MajorityArgument | None:
     old = next((it for it in earlier if is_quorum({*users.get(it, ())}, it)), earlier[-1])
     older = _majority(old, new.members, users.get(old, ()))
     newer = _majority(new, older, users.get(new, ()))
+    # The majority of a joint list may never have confirmed anything.
     groups = (
-        ServerGroup(newer, _name(moment, new, users, "new majority"), NEW_TINT),
-        ServerGroup(older, _name(moment, old, users, "old majority"), OLD_TINT),
+        ServerGroup(newer, POSSIBLE_MAJORITY if new.outgoing else "new majority", NEW_TINT),
+        ServerGroup(older, POSSIBLE_MAJORITY if old.outgoing else "old majority", OLD_TINT),
     )
     witness = min(older & newer, default=0)
     return MajorityArgument(groups, witness, say(""), "§6", premises_of(moment.state))
-
-
-def _name(
-    moment: Moment, members: Configuration, users: dict[Configuration, list[int]], plain: str
-) -> str:
-    """Name a majority. That of a joint list is only an example, which may never have confirmed anything."""
-    if not members.outgoing:
-        return plain
-    hosts = (moment.state.hosts[server] for server in users[members])
-    leaders = [it.server.id for it in hosts if it.is_up and isinstance(it.server.role, Leader)]
-    return f"a possible majority for {moment.naming.mention(leaders[0]) if leaders else 'a leader'}"
 
 
 def _majority(

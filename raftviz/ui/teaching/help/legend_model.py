@@ -61,7 +61,7 @@ broken | Harm | A red outline: the server is violating one of Raft's properties.
 selected | Selected | A blue outline marks what you've selected.
 highlighted | Subject | A dark outline marks what the caption or the current lesson step is talking about.
 groups | Two majorities | Each tinted area is a group of servers, such as a majority or the old voters. A
-    server in both groups has a dark outline, and the caption explains why that matters. “One possible
+    server in both groups has a dark outline, and the caption explains why that matters. A “possible
     majority” is only an example, not a group that has voted. When you use the clock, these areas only appear
     with the Majorities detail, or when you ask why an entry is safe.
 

@@ -114,7 +114,7 @@ def test_the_majorities_overlap_only_if_they_must(moves, shared):
 
 
 def test_a_joint_majority_is_named_as_a_need():
-    assert member_majorities(after(JOINT)).groups[0].name == "a possible majority for S3"
+    assert member_majorities(after(JOINT)).groups[0].name == "possible majority"
 
 
 def test_an_old_list_is_drawn_while_its_users_can_decide_alone():

@@ -86,7 +86,7 @@ def test_the_ring_draws_the_groups_of_the_sentence():
     session = board(REFUSED)
     subject = caption_at(session.moment, session.milestones).subject
     picture = cluster_picture(still_frame(session.moment, (), subject), SIZE)
-    assert "in both, have x=B, one possible majority" in [
+    assert "in both, have x=B, possible majority" in [
         shape.about for shape, *_ in shapes.whole(picture)
     ]
 
