@@ -43,7 +43,7 @@ _MERGED = {
 REBUILT_STEPS = {
     12: {"the-cut-heals"},
     13: {"the-cut-heals", *_MERGED},
-    14: {"shorter-election-timeouts", *_MERGED},
+    14: {"shorter-election-timeouts", "news-of-a-commit", "the-cut-heals", *_MERGED},
 }
 """Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
 
@@ -61,9 +61,6 @@ _OF_LESSON_13 = {"ticket-for-a-late-repetition": {"ticket-for-a-late-repetition"
 
 ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7 | _OF_LESSON_13, 14: {}}
 """The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
-
-ANSWERED_IN_ADDED_STEPS = {"the-cut-heals": {"the-old-leader-reaches-the-other-side": [2, True]}}
-"""The step of a stored place, and the answers that the lesson gives in the added steps before it."""
 
 
 with_editions = pytest.mark.parametrize("edition", EDITIONS)
@@ -204,7 +201,7 @@ def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, st
     if expected["step"] not in resumable - REBUILT_STEPS[edition]:
         assert resumed is None
         return
-    answers = dict(ANSWERED_IN_ADDED_STEPS.get(expected["step"], {}))
+    answers = {}
     for question, answer in expected["answers"].items():
         answers |= ANSWERED_BY_LESSON[edition].get(question, {question: answer})
     assert resumed == expected | {"answers": answers}
