@@ -134,6 +134,10 @@ LIMITS = {
             "teaching.lessons.parsing.question_parser.MOST_ANSWERS",
             "",
         ),
+        "maximum number of rules in `{fix}`": (
+            "teaching.lessons.parsing.fix_parser.MOST_RULES",
+            "",
+        ),
     },
 }
 """The limits in each table of the guides, with the constant in the code and the unit of the value."""

@@ -160,8 +160,8 @@ class TestContents:
 
     def test_the_page_that_the_readme_names_has_the_current_script(self):
         page = asset_path("lost-entry.html")
-        names = "common", "motion", "passages", "picture_stage", "wrong_decision", "case", "page"
-        parts = (asset_path("page", f"{name}.js") for name in names)
+        features = "motion", "passages", "picture_stage", "wrong_decision", "case", "fix"
+        parts = (asset_path("page", f"{name}.js") for name in ("common", *features, "page"))
         script = "".join(part.read_text(encoding="utf-8") for part in parts)
         assert script in page.read_text(encoding="utf-8")
         assert reopened(page).compared is not None
