@@ -115,13 +115,24 @@ def test_a_message_on_its_way_ends_in_a_ring():
     assert circle(*tip, 0.28 * sheet.sizes.font) in shapes
 
 
-def test_an_earlier_message_begins_after_the_starting_state_of_its_sender():
+def test_an_earlier_message_that_is_not_delayed_begins_after_the_starting_state_of_its_sender():
+    scope = scope_of(board(f"{WRITTEN}; copy S1 -> S2"), first=board(WRITTEN).count + 1)
+    places = sheet_in(scope, 1300, 500).panels[0].places
+    start = next(it for it in places.starts if it.mark.lane == 1)
+    assert [it.arrow.lanes for it in places.arrows if it.arrow.origin < scope.first] == [(1, 2)]
+    assert min(it.path[0][0] for it in places.arrows) >= start.box.at(1, 0)[0]
+
+
+def test_a_delayed_message_passes_below_the_starting_state_of_its_sender():
     session = board(f"{WRITTEN}; copy S1 -> S2 but hold request")
     first = session.count
     scope = scope_of(play(session, "release message S1 -> S2"), first=first)
     places = sheet_in(scope, 1300, 500).panels[0].places
     start = next(it for it in places.starts if it.mark.lane == 1)
-    assert min(it.path[0][0] for it in places.arrows) >= start.box.at(1, 0)[0]
+    _, left, right, _ = next(it.path for it in places.arrows if it.arrow.lanes == (1, 2))
+    assert left[0] == pytest.approx(start.box.x)
+    assert right[0] >= start.box.at(1, 0)[0]
+    assert left[1] == right[1] > start.box.at(0, 1)[1]
 
 
 def test_a_sheet_that_may_not_cut_stays_empty_instead():
