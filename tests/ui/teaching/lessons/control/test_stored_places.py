@@ -13,7 +13,7 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.parsing.editions import archived_edition
 from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX, LessonController
 from tests.course import shipped_lessons
 from tests.teaching.lessons.progress.skipped_work import skipped_work
 
@@ -46,17 +46,33 @@ def stored_places() -> Iterator:
 PLACES = [*stored_places()]
 
 
+def do_step(lessons: LessonController) -> None:
+    """Do an open step as its solution does, but as the student's own work."""
+    run = lessons.run
+    if not run.current.is_done:
+        run.reset(is_exact=True)
+        scripted = len(run.blocks.lesson_events)
+        for _ in run._solver.solving(run.current.step, 0, {}):
+            if run.lesson.is_challenge:  # A challenge counts only the student's actions.
+                del run.blocks.lesson_events[scripted:], run.blocks.solution_events[:]
+    lessons.active.update()
+
+
+def do_offered_fixes(lessons: LessonController) -> None:
+    """Go back to each "Fix it" that the notice offers, do it, and return to the place."""
+    run, notice = lessons.run, lessons.active.notice
+    place = run.number
+    for number, step in enumerate(run.lesson.steps[:place]):
+        if UNTRIED_FIX.format(number=number + 1, title=step.title) in notice:
+            lessons.steps.go(number)
+            do_step(lessons)
+            lessons.steps.go(place)
+
+
 def play_to_end(lessons: LessonController) -> None:
-    """Do each open step as its solution does, but as the student's own work."""
     run = lessons.run
     for _ in run.lesson.steps:
-        if not run.current.is_done:
-            run.reset(is_exact=True)
-            scripted = len(run.blocks.lesson_events)
-            for _ in run._solver.solving(run.current.step, 0, {}):
-                if run.lesson.is_challenge:  # A challenge counts only the student's actions.
-                    del run.blocks.lesson_events[scripted:], run.blocks.solution_events[:]
-        lessons.active.update()
+        do_step(lessons)
         if run.is_finished:
             lessons.go_forward()
             return
@@ -75,6 +91,7 @@ def lessons(shared_window) -> Iterator[LessonController]:
 def test_the_course_shows_it_as_finished(lessons, tmp_path, release, student, lesson) -> None:
     store = lessons.progress.store = stored_progress(release, tmp_path, student)
     assert lessons.resume(lesson)
+    do_offered_fixes(lessons)
     play_to_end(lessons)
     assert course_item(store, LESSONS[lesson], "A title", 10).state.startswith(
         ("Finished", "Your best")
