@@ -48,9 +48,8 @@ def solution_attack(lesson: Lesson, fix: Fix) -> Attack:
     else:
         candidates = range(next(at for at, step in enumerate(lesson.steps) if step.fix is fix))
     run.go(candidates.stop)
-    run.session.history.hidden_variants = frozenset(
-        VARIANTS
-    )  # The bug's title would state the rule.
+    # The bug's title would state the rule.
+    run.session.history.hidden_variants = frozenset(VARIANTS)
     for number in reversed(candidates):
         if attack := attack_in(run, number):
             return attack

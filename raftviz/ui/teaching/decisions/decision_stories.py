@@ -63,13 +63,7 @@ def play_mistake_story(player: StoryPlayer, run: LessonRun, mistake: Answer) -> 
         player.play()
 
     player.put_on_stage(_still_picture(home, mistake.decision, mistake.asked_at))
-    player.find(
-        _mistake_story(
-            home,
-            mistake,
-        ),
-        begin,
-    )
+    player.find(_mistake_story(home, mistake), begin)
 
 
 def story_home(run: LessonRun, mistake: Answer) -> Session:

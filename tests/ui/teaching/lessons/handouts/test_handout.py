@@ -329,7 +329,7 @@ class TestTheCommandLine:
     @pytest.mark.long
     def test_it_writes_a_pdf(self, qtbot: QtBot, tmp_path: Path) -> None:
         out = tmp_path / "out.pdf"
-        assert run("a-leader-falls", str(out)) == (0, f"The handout was saved to {out}.\n")
+        assert run("a-leader-falls", str(out)) == (0, f"Saved the handout to {out}.\n")
         assert out.read_bytes().startswith(b"%PDF")
 
     @pytest.mark.slow
