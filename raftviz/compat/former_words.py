@@ -166,7 +166,7 @@ REWORDED = (
     ("{count} %", "{count}%"),
     ("saving up to", "saving entries up to"),
     ("knows that it is committed", "knows it's committed"),
-    ("known as committed", "committed"),
+    ("known as committed", "known to be committed"),
     ("not yet known", "not known yet"),
     ("not yet known", "not marked yet"),
     ("client got", "results"),
