@@ -38,7 +38,7 @@ from raftviz.system.input_errors import ScriptError
     "--max-term",
     type=click.IntRange(0, NEVER),
     metavar="N",
-    help="The highest term any server has reached.",
+    help="The highest term that any server has reached.",
 )
 @click.option(
     "--save",
@@ -58,12 +58,12 @@ def analyze(
 ) -> None:
     """Find out what can happen with a given set of Raft logs.
 
-    This tells you whether Raft can produce these logs, who can win the next election, and which
-    entries can be lost.
+    The analysis tells you whether Raft can produce these logs, who can win the next election, and
+    which entries can be lost.
 
-    LOGS lists the term of each entry, as in "1,2,4 | 1,2 | -", where a hyphen stands for an empty
-    log. LOGS can also be a text file in that format or a .raft file. For a .raft file, raftviz
-    analyzes the logs at the end of the run.
+    LOGS lists the term of each entry in each server's log, as in "1,2,4 | 1,2 | -". A hyphen stands
+    for an empty log. LOGS can also be a text file in that format or a .raft file. For a .raft file,
+    raftviz analyzes the logs at the end of the run.
     """
     source, moment = Path(logs) if path_exists(logs) else logs, None
     inputs = [source] if isinstance(source, Path) else []

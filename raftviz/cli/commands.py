@@ -158,7 +158,7 @@ def open_command(files: tuple[str, ...], *, in_window: bool) -> None:
     "--replay",
     metavar="SEED",
     type=option_types.IntRange(0),
-    help="Skip the tests and open the app to show the run that uses this seed.",
+    help="Skip the tests and open the app. The app shows the run that uses this seed.",
 )
 def campaign(
     seeds: int, first: int, events: int, jobs: int, replay: int | None, *, json_wanted: bool
@@ -215,12 +215,13 @@ def campaign(
 def bench(only: str | None, *, json_wanted: bool) -> None:
     """Measure how fast raftviz runs on this computer.
 
-    Some results are ratios: the measured time divided by the time a simple task takes on the same computer. You
-    can compare these across computers.
+    Some results are ratios. To calculate a ratio, raftviz also times a simple task on the same
+    computer. It then divides the benchmark's time by the simple task's time. You can compare these
+    ratios across computers.
 
     Two benchmarks run only if you select them with --only. The “search” benchmark takes 15 minutes.
-    The “live” benchmark takes two minutes and compares real clusters with the PySyncObj library,
-    which you need to install first.
+    The “live” benchmark takes two minutes. It compares real raftviz clusters with clusters that use
+    the PySyncObj library, so you need to install that library first.
     """
     chosen = (only or "").split(",")
     names = [name for name in chosen if name] or DEFAULT_BENCHMARKS

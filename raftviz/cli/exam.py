@@ -67,13 +67,14 @@ def exam(
 ) -> None:
     """Create a printable exam and its answer key.
 
-    OUT is the file to create, such as exam.pdf. It has one sheet for each group of students. All
-    groups get the same kinds of questions, but each group's numbers are chosen at random. If there
-    are three groups or fewer, no two of them have the same three answers to any question.
+    OUT is the file to create, such as exam.pdf. The exam has one sheet for each group of students.
+    All groups get the same kinds of questions, but the numbers in the questions are chosen at
+    random for each group. Each question has three parts. If there are three groups or fewer, no two
+    groups have the same answers to all three parts of a question.
 
-    The answer key goes in a separate file, such as exam-key.pdf, with explanations and points. A third file,
-    such as exam.raftviz-exam, stores the whole exam so you can reprint it. To overwrite a different exam, add
-    --force.
+    The answer key includes explanations and points. It goes in a separate file, such as
+    exam-key.pdf. A third file, such as exam.raftviz-exam, stores the whole exam so you can reprint
+    it. If these files already contain a different exam, add --force to overwrite them.
     """
     if out.suffix.lower() != ".pdf":
         output.exit_with_error(f"the exam's file name must end in .pdf, but you gave “{out.name}”")

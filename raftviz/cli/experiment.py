@@ -70,8 +70,9 @@ def experiment() -> None:
     "--trials",
     type=IntRange(1, failover.MOST_TRIALS),
     default=failover.TRIALS,
-    help="The number of elections to simulate for each timeout range. The Raft paper uses 1,000. When all servers "
-    "have the same timeout, elections are very slow, so raftviz simulates only a tenth as many.",
+    help="The number of elections to simulate for each timeout range. The Raft paper uses 1,000. "
+    "When all servers have the same timeout, elections are very slow, so raftviz simulates only a "
+    "tenth as many of those elections.",
 )
 @click.option(
     "--timeouts",
@@ -100,9 +101,9 @@ def failover_command(
 ) -> None:
     """Measure how long it takes to replace a crashed leader.
 
-    This repeats the experiment in Figure 16 of the Raft paper, comparing several election timeout ranges. Each
-    trial crashes the leader of a five-server cluster and measures how long it takes the others to learn of a
-    new leader.
+    This command repeats the experiment in Figure 16 of the Raft paper, which compares several
+    ranges of election timeouts. In each trial, raftviz crashes the leader of a five-server cluster.
+    Then it measures how long the other servers take to find out about a new leader.
 
     Press Ctrl+C to stop early and see the results so far. The exit code is then 130.
     """
@@ -200,8 +201,9 @@ def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]
     "settings",
     metavar="SETTING=VALUES",
     multiple=True,
-    help="A setting from the “cluster” line and the values to try, such as “pipeline=1,2,4,8” or "
-    "“latency=10ms,80ms”. For a story, the default is the setting that its first slider controls.",
+    help="The setting to change and the values to try, such as “pipeline=1,2,4,8” or "
+    "“latency=10ms,80ms”. Use a setting from a scenario's “cluster” line. For a story, the "
+    "default is the setting on the story's first slider.",
 )
 @json_option
 @exit_on(UnreadableError)
@@ -209,8 +211,8 @@ def sweep_command(run: str, settings: tuple[str, ...], *, json_wanted: bool) -> 
     """Run a scenario once for each value of a setting.
 
     RUN is a scenario, saved run, or story. It can be a file or the name of a built-in scenario or
-    story. For each value, raftviz prints the simulated time when the last result reaches a client.
-    It also counts the messages and elections.
+    story. For each value of the setting, raftviz prints the simulated time at which the last result
+    reaches a client. It also counts the messages and elections.
     """
     from raftviz.core.scenario.tokens import TokenStream, tokenize  # noqa: PLC0415 - slow to import
     from raftviz.tools.experiments import sliders, sweep  # noqa: PLC0415 - slow to import

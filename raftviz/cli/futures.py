@@ -52,15 +52,16 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
 @click.option(
     "--fresh-timers",
     is_flag=True,
-    help="Pick new random timeouts for the election timers that are already running. Use this to find out "
-    "whether the outcome was just luck.",
+    help="Pick new random timeouts for the election timers that are already running. Use this "
+    "option to find out whether the run's outcome was just luck.",
 )
 @click.option(
     "--condition",
     default="",
     metavar="TEXT",
-    help="A condition, such as “leader == S2”. raftviz counts the simulated futures in which it becomes true. "
-    "If it's true from the start, raftviz counts those in which it's true at the end.",
+    help="Count the futures in which this condition becomes true. An example is “leader == S2”. "
+    "If the condition is already true at the start, raftviz counts the futures in which it's true "
+    "at the end.",
 )
 @option_types.json_option
 @click.option(
@@ -98,10 +99,11 @@ def futures_command(
 
     RUN is a scenario, session, shared page, lesson, or class plan. It can be a file or the name of
     a built-in scenario or lesson. A future is one way the run could continue. All futures start at
-    the same point, but each uses different random numbers. Actions that come after the --at time
-    are left out.
+    the same point, but each one uses different random numbers. If the run has actions after the
+    time you set with --at, the futures leave those actions out.
 
-    The exit code is 0 even if some futures violate a property, and 2 for invalid input.
+    The exit code is 0 even if some futures violate one of Raft's properties. It's 2 for invalid
+    input.
     """
     from raftviz.tools.futures.report import report_lines  # noqa: PLC0415 - the same
     from raftviz.tools.futures.request import futures_of  # noqa: PLC0415 - only this command needs it

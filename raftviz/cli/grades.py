@@ -53,21 +53,22 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
 @click.command()
 @click.argument("assignment", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 @click.argument("files", nargs=-1, required=True, type=click.Path(exists=True, path_type=Path))
-@click.option("--csv", "out", type=FILE, help="Save the table to this file.")
+@click.option("--csv", "out", type=FILE, help="Save the grade table to this file.")
 @click.option(
     "--for",
     "form",
     type=click.Choice([form.value for form in TableForm]),
     default=TableForm.SPREADSHEET.value,
     show_default=True,
-    help="The program you'll import the table into. Moodle and Canvas get only each student's total. "
-    "The “moodle-feedback” format includes only students who received a remark.",
+    help="The program that you'll import the grade table into. Moodle and Canvas get only each "
+    "student's total. The “moodle-feedback” format includes only students who received a remark.",
 )
 @click.option(
     "--roster",
     type=FILE,
-    help="The list of students in your class, as a CSV file from Moodle or Canvas. Every student gets a row, "
-    "and each homework file is credited to the student who uploaded it.",
+    help="The list of students in your class, as a CSV file from Moodle or Canvas. Every student "
+    "on the list gets a row in the grade table. Each homework file is credited to the student who "
+    "uploaded it.",
 )
 @click.option(
     "--count",
@@ -75,15 +76,15 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=click.Choice([choice.value for choice in FileChoice]),
     default=FileChoice.ALL.value,
     show_default=True,
-    help="The file to grade when a student hands in more than one. With “all”, raftviz grades the best file, "
-    "plus any work that appears only in the others.",
+    help="The file to grade when a student hands in more than one. With “all”, raftviz grades the "
+    "best file, plus any work that appears only in the student's other files.",
 )
 @click.option(
     "--run-code",
     is_flag=True,
-    help="Run the Python code students wrote for the exercises. The code runs on your computer with resource "
-    "limits, but not in a sandbox. Without this option, exercises and the totals that include them are left "
-    "blank.",
+    help="Run the Python code that students wrote for the exercises. The code runs on your "
+    "computer with resource limits, but not in a sandbox. Without this option, the grades for the "
+    "exercises are left blank, and so are the totals that include them.",
 )
 @click.option(
     "--original",
@@ -94,7 +95,8 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
 @click.option(
     "--reworded",
     is_flag=True,
-    help="Confirm that the questions and answers you reworded still mean the same thing. This is saved in ASSIGNMENT.",
+    help="If you reworded questions or answers, use this option to confirm that they still mean "
+    "the same thing. raftviz saves your confirmation in ASSIGNMENT.",
 )
 @click.option(
     "--student",
@@ -102,8 +104,9 @@ _NO_POINTS = (ProblemCause.UNCHECKED_CODE, ProblemCause.CHANGED_ITEM, ProblemCau
     type=(str, str, str),
     multiple=True,
     metavar="TYPED_NAME NAME ID",
-    help="When different names share an ID, credit the files handed in under TYPED_NAME to the student with "
-    "this NAME and ID. Your choice is saved next to ASSIGNMENT.",
+    help="Use this option when files with different student names have the same ID. The student "
+    "with this NAME and ID gets credit for the files that were handed in under TYPED_NAME. Your "
+    "choice is saved next to ASSIGNMENT.",
 )
 @json_option
 @force_option
@@ -123,9 +126,10 @@ def grades(
 ) -> None:
     """Grade homework, with one row for each student.
 
-    ASSIGNMENT is your class plan with points, or the page you gave your students. FILES are the files they
-    handed in, folders of those files, or zip archives from Moodle or Canvas. If a file can't be graded, raftviz
-    tells you why. Any points you changed in the app are included.
+    ASSIGNMENT is your class plan with points, or the web page that you gave your students. FILES
+    are the files that your students handed in. You can also use folders of those files, or zip
+    archives from Moodle or Canvas. If a file can't be graded, raftviz tells you why. The grades
+    include any points you changed in the app.
 
     The exit code is 1 if a file or one of its items couldn't be graded, or if students share an ID. It's 2 if
     no file was graded.

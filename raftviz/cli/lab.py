@@ -48,7 +48,8 @@ def lab() -> None:
 def new(file: Path) -> None:
     """Create a Python file with all the exercises.
 
-    The file explains each Raft rule you can implement. Add your code, then test it with “lab check”.
+    The file explains each Raft rule that you can implement. Add your code, then test it with “lab
+    check”.
     """
     with writing(OutputFile(file, None)) as path:
         write_atomically(path, starting_file(file.name).encode())
@@ -102,13 +103,13 @@ def check(
 ) -> None:
     """Test the Raft rules you wrote in FILE.
 
-    This runs the code in FILE, so only use it on your own files.
+    This command runs the code in FILE, so only use it on your own files.
 
-    raftviz simulates clusters that use your function in place of the correct rule. It looks for a short run
-    that violates one of Raft's properties.
+    For each rule, raftviz simulates clusters that use your function instead of the correct rule. It
+    looks for a short run that violates one of Raft's properties.
 
-    The exit code is 0 if every rule passes. It's 1 if a rule is wrong, isn't written yet, or wasn't checked,
-    and 2 if FILE can't be read.
+    The exit code is 0 if every rule passes. It's 1 if a rule is wrong, isn't written yet, or wasn't
+    checked. It's 2 if FILE can't be read.
     """
     text = read_rules(file)
     rules = _chosen(find_rules(text, str(file)), names)

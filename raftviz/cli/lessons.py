@@ -133,7 +133,7 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
 @click.option(
     "--step",
     type=IntRange(1),
-    help="With --pictures, save only this step, and skip the warnings and notes.",
+    help="With --pictures, save only the pictures for this step and skip the warnings and notes.",
 )
 @json_option
 @force_option
@@ -148,16 +148,18 @@ def check(
     """Check lessons for errors and test their solutions.
 
     FILES are the lessons, class plans, and assignments to check. You can also specify a folder of
-    such files or the name of a lesson. Without FILES, this checks the built-in lessons and class
+    such files or the name of a lesson. Without FILES, raftviz checks the built-in lessons and class
     plans.
 
     An assignment is a class plan with points. To create one, choose Home › Teach › Assign homework… in the app.
 
-    The check also tries one extra crash or partition before each question. It prints a note for
-    each explanation that no longer matches what happens. Without FILES, it only counts these notes.
+    raftviz also tries adding one extra crash or partition before each question. If an explanation
+    then no longer matches what happens, raftviz prints a note. Without FILES, it prints only the
+    number of notes.
 
-    It's an error if a lesson points at something that isn't drawn or states a fact that isn't true. You get a
-    warning for each step that needs scrolling in a 1280×720 window.
+    You get an error if a lesson points at something that the app doesn't draw, or if the lesson
+    says something that isn't true. You get a warning for each step that needs scrolling in a
+    1280×720 window.
 
     The exit code is 1 if any file has errors.
     """
@@ -340,10 +342,11 @@ def new(file: Path, title: str, *, challenge: bool) -> None:
 def handout(lesson: str, out: Path, *, answers: bool) -> None:
     """Create a printable handout.
 
-    LESSON is a lesson, class plan, or assignment. Specify the path to the file or, for a lesson,
-    just its name. OUT is the file to create, and its name must end in .pdf or .html.
+    LESSON is a lesson, class plan, or assignment. Specify the path to its file. For a lesson, you
+    can use just the lesson's name. OUT is the file to create, and its name must end in .pdf or
+    .html.
 
-    The handout has the text, tasks, and questions, with space to write answers.
+    The handout contains the lesson's text, tasks, and questions, with space to write answers.
     """
     # Import Qt only in the commands that need it, because the import is slow.
     from raftviz.ui.qapplication import application  # noqa: PLC0415
@@ -386,9 +389,9 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
 def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
     """Summarize a class's answers and most common mistakes.
 
-    By default, this covers every student on this computer. If your students used several computers,
-    list each computer's “progress.sqlite” file in FILES. Copies of the same file are counted only
-    once.
+    By default, the report covers every student on this computer. If your students used several
+    computers, list each computer's “progress.sqlite” file in FILES. Copies of the same file are
+    counted only once.
     """
     # Compare the contents, because the same file can have several paths.
     files = tuple({path.read_bytes(): path for path in files}.values())
@@ -417,6 +420,7 @@ def report(files: tuple[Path, ...], *, json_wanted: bool) -> None:
 def play(lesson: str) -> None:
     """Open a lesson in the app.
 
-    LESSON is a lesson's name or file. To go straight to a step, add its ID to the name, as in NAME#STEP.
+    LESSON is a lesson's name or file. To go straight to a step, add the step's ID to the lesson's
+    name, as in NAME#STEP.
     """
     open_lesson(lesson)

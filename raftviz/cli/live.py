@@ -93,8 +93,8 @@ class _ClusterCommand(click.Command):
     "source",
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="Create a new cluster from a stopped cluster's settings and data. This works even if most of its "
-    "servers have lost their data.",
+    help="Create a new cluster from a stopped cluster's settings and data. This option works even "
+    "if most of the stopped cluster's servers have lost their data.",
 )
 def live(
     path: Path, servers: int | None, options: str | None, source: Path | None, *, no_restart: bool
@@ -198,7 +198,8 @@ def _report_changes(cluster: LiveCluster, leader: int, *, restarts: bool) -> Non
 def put(key: str, value: str, path: Path) -> None:
     """Set KEY to VALUE in a real cluster.
 
-    Start the cluster with the “live” command first. If KEY already has a value, it's replaced.
+    Start the cluster with the “live” command first. If KEY already has a value, VALUE replaces the
+    old value.
 
     If KEY or VALUE starts with two hyphens, add -- before KEY, as in “put --dir PATH -- KEY VALUE”.
     """
@@ -268,8 +269,8 @@ def _client(path: Path) -> Iterator[BlockingClient]:
 def members(servers: tuple[str, ...], path: Path) -> None:
     """Show or change a real cluster's voting members.
 
-    For example, “members S1 S2 S4” makes those three servers the only voters. Without SERVERS, this prints the
-    current voters.
+    For example, “members S1 S2 S4” makes those three servers the only voters. Without SERVERS,
+    raftviz prints the current voters.
     """
     with _running_cluster(path) as folder:
         if servers:
@@ -289,8 +290,8 @@ def members(servers: tuple[str, ...], path: Path) -> None:
 def replace(server: str, path: Path) -> None:
     """Replace a server whose data is missing or damaged.
 
-    The cluster must be running. SERVER is removed from the cluster. Then an empty server with the same name
-    joins and gets all the data from the leader.
+    The cluster must be running. raftviz removes SERVER from the cluster. Then an empty server with
+    the same name joins the cluster and gets all the data from the leader.
     """
     with _running_cluster(path) as folder:
         (number,) = _numbers_of(folder, [server])
@@ -313,9 +314,9 @@ def _numbers_of(folder: Folder, servers: Sequence[str]) -> list[int]:
 def status(path: Path, *, json_wanted: bool) -> None:
     """Show the state of each server in a real cluster.
 
-    This lists each server's process ID, role, term, and commit index. The “votes” column shows which servers
-    are voting members. A dash means the value is unknown. For example, a server doesn't store its commit index
-    on disk.
+    The table lists each server's process ID, role, term, and commit index. The “votes” column shows
+    which servers are voting members. A dash means the value is unknown. For example, the commit
+    index can be unknown because a server doesn't store it on disk.
     """
     with exit_on(FolderError):
         folder = open_folder(path)

@@ -137,6 +137,6 @@ def _options_of(group: click.Group) -> Iterator[str]:
 pattern_option = click.option(
     "--pattern",
     type=FILE,
-    help="A file of patterns that match the lines in your logs. You don't need one for etcd, hashicorp/raft "
-    "(as in Consul), openraft, NATS, or Kafka.",
+    help="A file of patterns that tell raftviz how to read the lines in your logs. You don't need "
+    "this file for logs from etcd, hashicorp/raft (as in Consul), openraft, NATS, or Kafka.",
 )

@@ -42,8 +42,8 @@ if TYPE_CHECKING:
 # ruff: noqa: PLC0415
 
 _SCENARIO_HELP = (
-    "The run to show: any file or name the “run” command accepts. To show several log files, repeat this "
-    "option for each one."
+    "The run to show. Use any file or name that works with “raftviz run”. To show several "
+    "log files, repeat this option for each one."
 )
 
 _FIRST_MS = 2_000
@@ -210,7 +210,8 @@ class _ExportOptions:
     "--choices-at",
     "choices_ms",
     type=_TIME_MS,
-    help="The simulated time, in milliseconds, at which the page lets its readers crash or isolate any server.",
+    help="Let the page's readers crash or isolate any server at this simulated time, in "
+    "milliseconds.",
 )
 @click.option(
     "--at",
@@ -229,15 +230,16 @@ class _ExportOptions:
 @click.option(
     "--size",
     type=_Size(),
-    help="The size in pixels. The default is 800x500 for an animation, 900x500 for a picture (before "
-    "cropping), and 1280x720 for each page with --stops. By default, a diagram grows to fit its events, up to "
-    "3000 pixels wide.",
+    help="The size in pixels. The default is 800x500 for an animation and 900x500 for a picture "
+    "(before cropping). With --stops, the default is 1280x720 for each page. By default, a "
+    "diagram grows to fit its events, up to 3000 pixels wide.",
 )
 @click.option(
     "--theme",
     type=click.Choice(sorted(THEMES)),
     default=LIGHT.name,
-    help="The color theme for an animation or a picture. A page follows the reader's light or dark setting.",
+    help="The color theme for an animation or a picture. A web page uses the light or dark theme, "
+    "depending on the reader's settings.",
 )
 @_detail_option
 @click.option(
@@ -260,12 +262,12 @@ def export(
     RUN is a scenario, session, recording, shared page, lesson, or class plan. It can be a file or
     the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
-    OUT is the file to create: a page that plays in any browser (.html), an animation (.gif), or a
-    picture of the servers and their logs (.pdf, .svg, or .png).
+    OUT is the file to create. Use .html for a page that plays in any browser, or .gif for an
+    animation. Use .pdf, .svg, or .png for a picture of the servers and their logs.
 
-    Unless you use --from or --to, a page contains the whole session, so you can open it in raftviz
-    and continue. For a lesson or class plan, the page has one slide per step. For an assignment
-    with “form: page”, students do their homework in the page itself.
+    Unless you use --from or --to, a page contains the whole session. You can open that page in
+    raftviz and continue the session. For a lesson or class plan, the page has one slide per step.
+    If an assignment has the setting “form: page”, students do their homework in the page itself.
     """
     options = _ExportOptions(_kind_of(out), **chosen)
     if options.diagram:

@@ -36,7 +36,7 @@ FAILED = 1
 seed_option = click.option(
     "--seed",
     type=option_types.IntRange(0, 2**63),
-    help="Use this random seed instead of the scenario's own.",
+    help="Use this random seed instead of the scenario's own seed.",
 )
 
 
@@ -109,7 +109,7 @@ def run(
     "--format",
     "form",
     type=click.Choice(list(FORMATS)),
-    help="The file format. By default, it's taken from OUT's extension.",
+    help="The file format. By default, OUT's extension determines the format.",
 )
 @pattern_option
 @seed_option

@@ -44,7 +44,7 @@ LANGUAGE: dict[str, list[tuple[str, ...]]] = {
 def actions() -> None:
     """Print a reference for the scenario language.
 
-    It covers actions, settings, conditions, and properties.
+    The reference covers actions, settings, conditions, and properties.
     """
     for title, rows in LANGUAGE.items():
         click.echo(f"{title}\n")

@@ -84,8 +84,8 @@ a violation although no bug is enabled.
 @click.option(
     "--exhaustive",
     is_flag=True,
-    help="Check every possible run of a small cluster instead of random runs. Use --within to limit the "
-    "servers, terms, commands, and crashes.",
+    help="Check every possible run of a small cluster instead of random runs. Use --within to "
+    "limit the number of servers, terms, commands, and crashes.",
 )
 @click.option(
     "--within",
@@ -109,17 +109,20 @@ def search_command(
 ) -> None:
     """Look for a short run that violates a Raft property.
 
-    The search simulates random runs until one violates a property. Then it removes every action the violation
-    doesn't depend on. The result is a session you can open in the app.
+    raftviz simulates one random run after another until it finds a run that violates one of Raft's
+    properties. Then it shortens that run by removing every action that isn't needed to cause the
+    violation. The result is a session you can open in the app.
 
-    Press Ctrl+C to stop early. If the search has already found any failing runs, it prints the shortest one.
+    Press Ctrl+C to stop early. If the search has already found runs that violate a property, it
+    prints the shortest of those runs.
 
-    With --exhaustive, the search checks every state a cluster can reach within the bounds you set with
-    --within. These bounds don't limit network faults: delayed, lost, and duplicated messages are always
-    checked. An exhaustive search uses only one CPU core.
+    With --exhaustive, the search checks every state that a cluster can reach within certain bounds.
+    Use --within to set these bounds. They don't limit network faults, so the search always checks
+    delayed, lost, and duplicated messages. An exhaustive search uses only one CPU core.
 
-    The exit code is 0 if the result is as expected, and 2 for invalid input. It's 1 if a bug is turned on
-    but the search finds no violation, or if it finds a violation in correct Raft.
+    The exit code is 0 if the search gives the expected result. It's 1 if you turned on a bug but
+    the search finds no violation. It's also 1 if the search finds a violation in correct Raft. For
+    invalid input, the exit code is 2.
     """
     with exit_on(ValueError):
         if ":" in variant:

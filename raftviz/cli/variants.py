@@ -20,14 +20,15 @@ from raftviz.raft.variants.alternatives import ALTERNATIVES
     "--all",
     "lists_all",
     is_flag=True,
-    help="Also list the other built-in rule changes, some of which are safe.",
+    help="List the other built-in rule changes as well as the bugs. Some of these changes are "
+    "safe.",
 )
 @json_option
 def variants(name: str | None, *, lists_all: bool, json_wanted: bool) -> None:
     """List the bugs you can turn on, or describe one.
 
-    NAME is a bug or any other rule change that the “verdict” command accepts. To try it in a scenario, use “run
-    --variant NAME”.
+    NAME is the name of a bug or of any other rule change that works with “raftviz verdict”. To try
+    that change in a scenario, use “run --variant NAME”.
     """
     from raftviz.core.reference.source_code import SourceMissingError
 

@@ -56,12 +56,14 @@ def verdict(
 ) -> None:
     """Find out if Raft is still safe when you change its rules.
 
-    If the rules are unsafe, raftviz shows you a short example in which something goes wrong. If
-    they're safe, it explains why or gives a proof. If it can't decide, it tells you how far it
-    searched. It also tells you whether the cluster can get stuck.
+    If the rules are unsafe, raftviz shows you a short example in which something goes wrong. If the
+    rules are safe, raftviz explains why or gives a proof. If raftviz can't decide, it tells you how
+    far it searched. It also tells you whether the cluster can get stuck.
 
-    The first answer assumes that membership is fixed and reads go through the log. Any further
-    answers name the Raft extensions with which the rules are unsafe or not known to be safe.
+    You may get more than one answer. The first answer assumes that the cluster's membership never
+    changes and that all reads go through the log. The other answers are about Raft's extensions.
+    They name each extension that makes your rules unsafe, and each one for which raftviz doesn't
+    know whether the rules are safe.
 
     The exit code is 1 if any answer is “unsafe”, 2 for invalid input, and 0 otherwise.
     """

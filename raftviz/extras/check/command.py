@@ -82,21 +82,21 @@ class _CheckCommand(click.Command):
     type=_Seconds(0, 86_400),
     default=0,
     show_default=False,
-    help="Spend extra time testing your program with random sequences of messages. DURATION says how long, "
-    "such as “60s” or “5min”.",
+    help="Spend extra time testing your program with random sequences of messages. DURATION is "
+    "the amount of extra time, such as “60s” or “5min”.",
 )
 @click.option(
     "--race",
     "detects_races",
     is_flag=True,
-    help="Also test your Go code with Go's race detector. This requires a C compiler.",
+    help="Also test your Go code with Go's race detector. The race detector needs a C compiler.",
 )
 @click.option(
     "--mapping",
     "mapping_file",
     type=option_types.FILE,
-    help="A TOML file that says what the fields in your messages mean. You only need it if raftviz can't "
-    "understand them on its own.",
+    help="A TOML file that says what the fields in your messages mean. You only need this file if "
+    "raftviz can't understand your messages on its own.",
 )
 @click.option(
     "--show-mapping", is_flag=True, help="Also print what raftviz learned about your messages."
@@ -119,11 +119,11 @@ def check(
     FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program that uses Maelstrom's
     JSON protocol, as in “check -- python3 raft.py”. The program can be written in any language.
 
-    raftviz runs your program unchanged in many situations, either as one server or as a whole cluster.
-    Only use this command on programs you trust.
+    raftviz tests your program in many situations without changing your code. It runs the program
+    either as one server or as a whole cluster. Only use this command on programs you trust.
 
-    The exit code is 0 if raftviz finds no bugs (notes don't count), 1 if it finds a bug, and 2 if
-    it can't tell.
+    The exit code is 0 if raftviz finds no bugs, 1 if it finds a bug, and 2 if it can't tell whether
+    your code has a bug. Notes in the report don't count as bugs.
     """
     from raftviz.extras.check.check import check as check_target
     from raftviz.extras.check.program import ProgramError

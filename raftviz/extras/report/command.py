@@ -24,10 +24,13 @@ from raftviz.system.text_rules import without_control_characters
 def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> None:  # noqa: FBT001 - a flag of the command
     """Read a Raft cluster's logs and say what happened.
 
-    FILES are the cluster's logs: one file per server, one file for all of them, a folder, or a zip
-    or tar archive. Use “-” for standard input. The report says whether there's a leader. It also
-    lists the elections, the periods without a leader, and their causes. If the logs prove that one
-    of Raft's properties was violated, the exit code is 1.
+    FILES are the cluster's logs. You can use one file per server, one file for all the servers, a
+    folder, or a zip or tar archive. Use “-” to read from standard input.
+
+    The report says whether the cluster has a leader. It also lists the elections and the periods
+    without a leader, and it says what caused them.
+
+    If the logs prove that one of Raft's properties was violated, the exit code is 1.
     """
     for name in files:
         kind = kind_of_file(name)
