@@ -2,9 +2,11 @@
 
 import re
 
+import attrs
 import pytest
 
 from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.sim.staging import Staging
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, sentence
 
 UNAWARE = f"{COMMITTED}; crash S1; elect S2 with S3 S4; copy S2 -> S3 S4 S5"
@@ -39,3 +41,9 @@ def test_a_move_tells_its_results_in_their_order(moves, pattern):
 def test_a_lesson_without_commits_does_not_tell_what_the_leader_waits_for():
     phrase = moment_headline(board(UNAWARE).moment, ()).phrase
     assert str(phrase.without("commits")).endswith("It was already committed.")
+
+
+def test_a_lesson_does_not_give_away_the_rule_for_entries_from_earlier_terms():
+    moment = board(UNAWARE).moment
+    in_lesson = attrs.evolve(moment, staging=Staging(is_lesson=True))
+    assert "own term" not in moment_headline(in_lesson, ()).sentence

@@ -23,7 +23,9 @@ def afterword(move: PlayedMove, result: MoveResult, told: Phrase) -> Text:
     moment = move.end
     if moment.secrecy.hides_conclusions or has_secret_bug(moment) or hides_rules(moment):
         return ""
-    waits = (needing("commits", sentence) for sentence in _unknown_commits(move))
+    # In a lesson, the rule for entries from earlier terms could answer a later question.
+    unknown = () if moment.staging.is_lesson else _unknown_commits(move)
+    waits = (needing("commits", sentence) for sentence in unknown)
     return paragraph(*_other_changes(move, result, told), *waits)
 
 
