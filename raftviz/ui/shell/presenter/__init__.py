@@ -1,1 +1,1 @@
-"""The presenter mode: full screen, two screens, large text, spotlight, blank screen and speaker notes."""
+"""The presenter mode: full screen, two screens, large text, pen, spotlight, blank screen and speaker notes."""

@@ -26,6 +26,7 @@ from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 if TYPE_CHECKING:
+    from raftviz.ui.shell.presenter.pen import Pen
     from raftviz.ui.teaching.classes.console import Console
 
 # Imports inside functions make the window open faster.
@@ -70,6 +71,7 @@ class PresenterMode(QObject):
         self.note = SpeakerNotes(window, lambda: self.showing)
         self.title_card = TitleCard(window)
         self.prompt = KeyPrompt(window)
+        self.pen: Pen | None = None
         StrayKeys(window, window.context.arrangement)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
@@ -175,6 +177,8 @@ class PresenterMode(QObject):
             self._window.context.modes.enter(mode, has_hint=self.showing or overlay is self.blank)
 
     def _begin(self) -> None:
+        from raftviz.ui.shell.presenter.pen import Pen
+
         window, plans = self._window, self._plans
         if plans.show is not None:  # The class begins with its slide.
             window.context.controller.comparing.stop()
@@ -187,6 +191,7 @@ class PresenterMode(QObject):
             self._wear(PROJECTOR)
             window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
         window.canvas.setFocus()
+        self.pen = self.pen or Pen(window)
         self.screens_filled.emit()
         if plans.show is not None:
             plans.show.begin_class()

@@ -30,6 +30,7 @@ class ConsoleStage(QWidget):
         stage.set_reduced_motion(reduced=context.preferences.reduced_motion)
         column_layout(self, stage, margins=0)
         connect_pointer(controller, stage.canvas)
+        stage.canvas.pointer.draws_partitions = False
         stage.logs.picked.connect(controller.select)
         context.get(Stage).pointing_changed.connect(self._show_pointing)
         controller.add_view(self)

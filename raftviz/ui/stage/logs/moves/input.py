@@ -86,6 +86,10 @@ class RowsInput(QObject):
             (offer for offer in self.offers.all if offer.box.contains(at.x(), at.y())), None
         )
 
+    def takes_drag(self, at: QPointF) -> bool:
+        """Return whether a position is on a button, or on a tile that can be dragged."""
+        return bool(self.offer_at(at) or self._tile_at(at))
+
     def _server_at(self, at: QPointF | None) -> int:
         row = self.offers.grid.row_at(at.y()) if self.offers and at is not None else None
         return self.offers.table.rows[row].server if self.offers and row is not None else 0

@@ -53,6 +53,8 @@ class PointerInput(QObject):
         """A function that returns whether the user can perform a kind of action now."""
         self.card_at: Callable[[QPointF], int] = lambda _: 0
         """A function that returns the server whose card is at a point beside the diagram, or 0."""
+        self.draws_partitions = True
+        """Whether a drag on empty space draws the line of a partition."""
         self._hovered: Picked | None = None
         self._press: _Press | None = None
         self.is_dragging = False
@@ -101,13 +103,22 @@ class PointerInput(QObject):
 
     # Clicking and dragging
 
-    def press(self, at: QPointF) -> None:
-        """Take hold of the object at a point, or of the marked message that has moved on from there."""
+    def _aimed_at(self, at: QPointF) -> Picked | None:
+        """Return the object at a point, or the marked message that has moved on from there."""
         found = self._canvas.picked_at(at)
         is_missed = found is None or isinstance(found, PickedLink | PickedMessage)
-        if is_missed and isinstance(self.draggable(self._hovered), PickedMessage):
-            found = self._hovered
-        can_draw = not isinstance(found, PickedServer | PickedClient | PickedMessage)
+        is_marked = isinstance(self.draggable(self._hovered), PickedMessage)
+        return self._hovered if is_missed and is_marked else found
+
+    def takes_drag(self, at: QPointF) -> bool:
+        """Return whether a drag from a point moves an object, or changes the partition being planned."""
+        return self._canvas.planner.is_active or self.draggable(self._aimed_at(at)) is not None
+
+    def press(self, at: QPointF) -> None:
+        """Take hold of the object at a point."""
+        found = self._aimed_at(at)
+        is_empty = not isinstance(found, PickedServer | PickedClient | PickedMessage)
+        can_draw = is_empty and self.draws_partitions
         can_draw |= isinstance(found, PickedMessage) and self._canvas.planner.is_active
         self._press = _Press(at, found, self.draggable(found), can_draw)
         self.held.emit(True)  # noqa: FBT003 - a signal has no keywords
