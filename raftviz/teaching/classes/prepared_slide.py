@@ -9,11 +9,13 @@ from itertools import takewhile
 
 import attrs
 
-from raftviz.core.session.selection import Picked, server_of
+from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import StagedDiagram
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.action import NoEffect
+from raftviz.core.sim.actions.messages import Drop
 from raftviz.core.sim.needs import Need, Needs
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.system.input_errors import ScriptError
@@ -196,9 +198,22 @@ class PreparedSlide:
     @property
     def selected(self) -> Picked | None:
         """The object that the slide selects. If this could answer the question, it waits for the answer."""
-        selected = self.slide_run.selected if self.slide_run else None
+        selected = (self.slide_run.selected or self._named_message) if self.slide_run else None
         unmarked = self.session.spoilers.secrecy.unmarked_servers
         return None if unmarked and server_of(selected) in (None, *unmarked) else selected
+
+    @property
+    def _named_message(self) -> PickedMessage | None:
+        for selector in self.slide_run.selected_messages if self.slide_run else ():
+            with suppress(NoEffect):  # The name means the same message as after “drop”.
+                return PickedMessage(Drop(selector).flight(self.session.moment.state).id)
+        return None
+
+    @property
+    def selects_message(self) -> bool:
+        """Whether a stop can show the fields of a message."""
+        run = self.slide_run
+        return bool(run and (run.selected_messages or isinstance(run.selected, PickedMessage)))
 
     @property
     def speed(self) -> Fraction | None:

@@ -31,6 +31,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions.action import MessageSelector
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.files import page_file, scenario_files
@@ -48,7 +49,7 @@ from raftviz.teaching.lessons.markup.escapes import escaped
 from raftviz.teaching.lessons.model.blocks import DiagramRequest
 from raftviz.teaching.lessons.model.panel_names import PANEL_NAMES, panel_id
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
-from raftviz.teaching.lessons.parsing.decision_parser import parse_decision
+from raftviz.teaching.lessons.parsing.decision_parser import parse_decision, parse_message
 from raftviz.teaching.lessons.parsing.detail_settings import read_details
 from raftviz.teaching.lessons.parsing.diagram_settings import DIAGRAM_SETTINGS, read_diagram
 from raftviz.teaching.lessons.parsing.directive import Directive
@@ -123,6 +124,8 @@ class SlideRun:
     asks_at_stop: bool
     """Whether the setting ``ask`` names a time or the start, and not a bookmark."""
     diagram: SlideRunDiagram | None = None
+    selected_messages: tuple[MessageSelector, ...] = ()
+    """Each stop selects the first of these messages that is in flight."""
 
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
@@ -202,7 +205,10 @@ def reading_slide_run(
     play, at = settings.get("play", ("steps", 0))
     if keyword(play) not in SPEEDS:
         raise moment.unknown("playback mode", play, SPEEDS, at)
-    selected = _picked(moment, *settings.get("select", ("", 0)))
+    text, at = settings.get("select", ("", 0))
+    names = filter(None, map(str.strip, text.split(","))) if "->" in text else ()
+    messages = tuple(parse_message(moment, name, at, servers) for name in names)
+    selected = None if messages else _picked(moment, text, at)
     selected = selected if has_servers_of(selected, session.moment.servers) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
     comparison = session.compared, session.is_right
@@ -224,6 +230,7 @@ def reading_slide_run(
         *looks,
         asks_at_stop,
         _diagram(session, moment, start),
+        messages,
     )
 
 
@@ -427,7 +434,8 @@ def _picked(moment: Directive, text: str, at: int) -> Picked | None:
     try:
         picked: Picked = _PICKED[kind](*map(int, numbers))
     except (KeyError, TypeError, ValueError):
-        raise moment.error("expected a server, such as S2", at) from None
+        expected = "expected a server, such as S2, or a message, such as RequestVote S4 -> S2"
+        raise moment.error(expected, at) from None
     return picked
 
 

@@ -33,7 +33,7 @@ def parse_decision(
     settings = question_settings(directive, _SETTINGS, links)
     if "message" not in settings:
         raise directive.error("“{decide}” needs a line such as “message: RequestVote S5 -> S3”")
-    message = _message(directive, *settings["message"], servers)
+    message = parse_message(directive, *settings["message"], servers)
     name, at = settings.get("decision", ("", 0))
     name = keyword(name)
     if "decision" in settings and name not in DECISIONS:
@@ -64,7 +64,8 @@ def parse_decision(
     )
 
 
-def _message(directive: Directive, text: str, at: int, servers: int) -> MessageSelector:
+def parse_message(directive: Directive, text: str, at: int, servers: int) -> MessageSelector:
+    """Parse the description of a message, such as ``RequestVote S5 -> S3``. Raises ScriptError."""
     number = directive.line_at(at)
     line = TokenStream(tokenize(text, number), number, len(text) + 1, servers, "")
     message = line.choice()

@@ -1,18 +1,26 @@
 """Puts the buttons for unplanned questions below a slide, in the size of its text."""
 
-from PySide6.QtCore import QPoint, QRect
+from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
 
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.presenter.key_prompt import KeyPrompt
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
+from raftviz.ui.teaching.classes.what_if.message_fields import MessageFields, field_cells
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+
+_FIELDS_HEIGHT = 1.6
+"""The height of a message's fields, in lines of buttons."""
 
 
 class ProjectedBar(WhatIfBar):
-    """Exists while a plan is open. With two screens, only the teacher's screen has these buttons."""
+    """Exists while a plan is open. With two screens, only the teacher's screen has these buttons.
+
+    The class always sees the fields of the selected message.
+    """
 
     def __init__(self, window: WindowParts, prompt: KeyPrompt) -> None:
         context = window.context
@@ -29,7 +37,16 @@ class ProjectedBar(WhatIfBar):
         policy = self.line.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
         self.line.setSizePolicy(policy)
+        self._column.setAlignment(self.line, Qt.AlignmentFlag.AlignBottom)
+        self.fields = MessageFields(window)
+        self._placing = QTimer(self, singleShot=True, interval=0)
+        """Waits until the slide has its layout."""
+        self._placing.timeout.connect(self._show_fields)
+        for moved in (context.controller.selection_changed, context.controller.state_changed):
+            moved.connect(self._placing.start)
+        self.destroyed.connect(self.fields.deleteLater)
         window.places.add_footer(self)
+        window.headline.installEventFilter(self)
         self._follow_text()
         self._watch_sides()
         context.controller.comparing.changed.connect(self._watch_sides)
@@ -57,6 +74,15 @@ class ProjectedBar(WhatIfBar):
         """The text size of the buttons. It grows with the slide's title, but stays smaller."""
         return 0.8 * self._window.headline.font().pointSizeF()
 
+    @guarded(default=False)
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Follow the size of the title, which also changes without a new text."""
+        if watched is not self._window.headline:
+            return super().eventFilter(watched, event)
+        if event.type() in (QEvent.Type.FontChange, QEvent.Type.Resize):
+            self._follow_text()
+        return False
+
     def _offer_questions(self) -> None:
         text = self._audience.slide_text
         if text and text.hides_picture:  # The teacher needs the picture to choose an action.
@@ -65,16 +91,39 @@ class ProjectedBar(WhatIfBar):
 
     def _place(self, card: ChoiceCard) -> None:
         """Cover the text of the slide, so that the picture keeps its place and its size."""
+        room = self._text_room
+        height = card.fit(room.size(), self._points)
+        room.setTop(min(room.top(), room.bottom() + 1 - height))
+        card.setGeometry(room)
+
+    @property
+    def _text_room(self) -> QRect:
+        """The place of the slide's text and of this bar in the window."""
         window = self._window
-        bar = QRect(self.mapTo(window, QPoint()), self.size())
-        room = QRect(bar)
+        room = QRect(self.mapTo(window, QPoint()), self.size())
+        if not self.isVisible():
+            room = QRect(0, window.height(), window.width(), 0)
         if window.places.column.isVisible():
             room.setTopLeft(window.places.column.mapTo(window, QPoint()))
         elif window.below_stage.isVisible():
             room.setTop(window.below_stage.mapTo(window, QPoint()).y())
-        height = card.fit(room.size(), self._points)
-        room.setTop(min(room.top(), bar.bottom() + 1 - height))
-        card.setGeometry(room)
+        return room
+
+    @guarded
+    def _show_fields(self) -> None:
+        """Show the fields beside the buttons if the slide has kept room there, or else in place of its text."""
+        flight, line = self._controller.selected_flight, self.line
+        is_shown = self._detours.is_presented() and self._show.shows_cluster and not self.choices
+        cells = field_cells(self._controller.session.moment, flight) if flight and is_shown else []
+        has_buttons = self._pointer.is_active or self._detours.current
+        if self.minimumHeight() and not (has_buttons and self._is_used):
+            room = QRect(self.mapTo(self._window, QPoint()), self.size())
+            room.setLeft(room.left() + (line.used_width if self._is_used else 0))
+        else:
+            room = self._text_room
+            room.setBottom(room.bottom() - (line.height() if self._is_used else 0))
+            room.setTop(min(room.top(), room.bottom() - round(_FIELDS_HEIGHT * line.height())))
+        self.fields.show_cells(cells, room.adjusted(4, 2, -4, -2), self._points)
 
     def _follow_text(self) -> None:
         self.line.set_points(self._points)
@@ -93,7 +142,11 @@ class ProjectedBar(WhatIfBar):
         is_wanted = is_live or bool(
             self._detours.current or self.choices or self._pointer.is_active
         )
-        self.setVisible(is_wanted and not self._audience.votes_elsewhere)
+        has_fields = is_live and slide is not None and slide.selects_message
+        self.setMinimumHeight(round(_FIELDS_HEIGHT * self.line.height()) if has_fields else 0)
+        self.line.setVisible(self._is_used and not self.choices)
+        self.setVisible(has_fields or (is_wanted and self._is_used))
+        self._placing.start()
 
     def _say(self, text: str) -> None:
         if self._plans.is_presenting and self._detours.current:

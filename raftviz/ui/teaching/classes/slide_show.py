@@ -723,7 +723,7 @@ class SlideShow(QObject):
         self._refresh(shown)
         self._follow_panels()
         # A decision clears the selection.
-        if shown.selected != selected or self._controller.selected is None:
+        if shown.selected != selected or self._controller.selected is None or shown.selects_message:
             self._controller.select(shown.selected)
 
 

@@ -60,6 +60,11 @@ class ButtonLine(QWidget):
             part.setVisible(placed.get(part, False))
         self._arrange()
 
+    @property
+    def used_width(self) -> int:
+        """Where the last part ends."""
+        return max((part.geometry().right() for part in self._placed), default=0)
+
     def _metrics(self, scale: float, *, bold: bool = False) -> QFontMetrics:
         font = self.font()
         font.setPointSizeF(scale * self._points)
