@@ -24,7 +24,7 @@ from PySide6.QtGui import (
 from raftviz.ui.base.qt.svg_file import svg_bytes
 from raftviz.ui.base.theme.theme import LIGHT
 from tests.guides.figure_canvas import FONT, HEIGHT, INK, MARGIN, MUTED, WIDTH, Canvas
-from tests.guides.proof_figures import CARD_SIZE, FIGURES, Figure, draw_summary_card
+from tests.guides.proof_figures import BUILD_UPS, CARD_SIZE, FIGURES, Figure, draw_summary_card
 
 LESSONS = Path(__file__).parents[2] / "lessons"
 
@@ -330,6 +330,9 @@ def write_proof(path: Path) -> None:
                 writer.setPageSize(page_size(figure.width))
                 writer.newPage()
             figure.draw(Canvas(painter))
+        for figure, lines in BUILD_UPS:
+            writer.newPage()
+            figure.draw(Canvas(painter, lines))
 
 
 def svg_of(figure: Figure) -> bytes:

@@ -47,8 +47,10 @@ def _pen(color: str, width: float, *, dashed: bool = False) -> QPen:
 class Canvas:
     """Draws on a page. A symbol's position is its center."""
 
-    def __init__(self, painter: QPainter) -> None:
+    def __init__(self, painter: QPainter, lines: float = math.inf) -> None:
         self._painter = painter
+        self.lines = lines
+        """How many lines of its figure the page reveals. A picture keeps its conclusion for a later line."""
 
     def text(
         self,

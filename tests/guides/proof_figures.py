@@ -80,13 +80,23 @@ class Figure:
     draw_picture: Callable[[Canvas], None]
     sentences: Sequence[str] = ()
     width: int = WIDTH
+    picture_lines: int = 0
+    """The number of lines in the picture, which come before the ``sentences``."""
+
+    @property
+    def stops(self) -> list[int]:
+        """For each stop of a talk, how many lines it reveals. A sentence with two lines comes at once."""
+        numbered = enumerate(self.sentences, self.picture_lines + 1)
+        ends = (number for number, line in numbered if line.rstrip("*").endswith("."))
+        return [*range(self.picture_lines + 1), *ends]
 
     def draw(self, canvas: Canvas) -> None:
         canvas.box(QRectF(0, 0, self.width, HEIGHT), LIGHT.surface, radius=0)
         canvas.text(MARGIN, 56, f"*{self.title}*", 40, align=LEFT)
         self.draw_picture(canvas)
         for row, sentence in enumerate(self.sentences, -len(self.sentences)):
-            canvas.text(MARGIN, HEIGHT + 48 * row, sentence, 32, align=LEFT)
+            if canvas.lines > self.picture_lines + len(self.sentences) + row:
+                canvas.text(MARGIN, HEIGHT + 48 * row, sentence, 32, align=LEFT)
 
 
 def draw_figure_8(canvas: Canvas) -> None:
@@ -160,8 +170,9 @@ def draw_voting_rule(canvas: Canvas) -> None:
     for row, (log, gets_vote, reason) in enumerate(CANDIDATES):
         y = 260 + 90 * row
         draw_row(y, "a candidate", log, CARD)
-        canvas.verdict(652, y, good=gets_vote)
-        canvas.text(688, y, reason, 30, GREEN if gets_vote else RED, LEFT)
+        if canvas.lines >= 2:
+            canvas.verdict(652, y, good=gets_vote)
+            canvas.text(688, y, reason, 30, GREEN if gets_vote else RED, LEFT)
 
 
 def draw_server(canvas: Canvas, x: float, y: float, number: int, radius: float) -> None:
@@ -187,7 +198,8 @@ def draw_majorities(canvas: Canvas) -> None:
         if number in (1, 2, 3, 5):
             canvas.star(x + 52, 332, 27, missing=number == 5)
     canvas.text(168, 392, "T's leader", 30)
-    canvas.text(640, 392, "*the voter*", 34)
+    if canvas.lines >= 3:
+        canvas.text(640, 392, "*the voter*", 34)
     canvas.text(1112, 392, "U's leader", 30, RED)
 
 
@@ -197,19 +209,28 @@ def draw_order(canvas: Canvas) -> None:
         (112, True, "possible", (store, "accepts T's leader"), vote),
         (324, False, "impossible", vote, (store, "rejects T's leader")),
     )
+    is_decided = canvas.lines >= 2
     for top, possible, verdict, *events in orders:
         y = top + 98
-        canvas.box(QRectF(MARGIN, top, INNER_WIDTH, 196), CARD if possible else LIGHT.broken_soft)
-        canvas.verdict(96, y, good=possible)
-        canvas.text(130, y, f"*{verdict}*", 32, GREEN if possible else RED, LEFT)
+        is_ruled_out = is_decided and not possible
+        canvas.box(
+            QRectF(MARGIN, top, INNER_WIDTH, 196), LIGHT.broken_soft if is_ruled_out else CARD
+        )
+        if is_decided:
+            canvas.verdict(96, y, good=possible)
+            canvas.text(130, y, f"*{verdict}*", 32, GREEN if possible else RED, LEFT)
+        else:
+            canvas.text(130, y, "*possible?*", 32, align=LEFT)
         canvas.arrow((350, y), (1208, y))
         canvas.text(1208, y + 36, "time", color=MUTED, align=RIGHT)
         for x, (event, effect) in zip((530, 930), events, strict=True):
-            color = RED if event == store and not possible else INK
+            color = RED if event == store and is_ruled_out else INK
             canvas.disc(x, y, 14, color)
             canvas.text(x, y - 50, event, 34, color)
-            canvas.text(x, y + 50, effect, 30, color)
-    canvas.line([(770, 374), (1090, 374)], RED, 3)
+            if canvas.lines >= (2 if event == store else 1):
+                canvas.text(x, y + 50, effect, 30, color)
+    if is_decided:
+        canvas.line([(770, 374), (1090, 374)], RED, 3)
 
 
 def draw_keeping(canvas: Canvas) -> None:
@@ -218,7 +239,8 @@ def draw_keeping(canvas: Canvas) -> None:
     canvas.line([(MARGIN, y), (120, y)], MUTED, 5)
     canvas.arrow((1102, y), (WIDTH - MARGIN, y))
     canvas.text(WIDTH - MARGIN, y - 38, "time", color=MUTED, align=RIGHT)
-    canvas.text(610, y, "*the voter has ★ on disk the whole time*", 32, LIGHT.on_ticket)
+    if canvas.lines >= 3:
+        canvas.text(610, y, "*the voter has ★ on disk the whole time*", 32, LIGHT.on_ticket)
     senders = (
         (156, T, "T's leader\nhas ★", "*stores ★*"),
         (383, 3, "a leader from\nbefore term T", "rejects the\nstale term"),
@@ -231,7 +253,8 @@ def draw_keeping(canvas: Canvas) -> None:
         canvas.disc(x, 152, 24, color)
         canvas.text(x, 204, sender, color=INK if term >= T else MUTED)
         canvas.arrow((x, 270), (x, y - 42), color)
-        canvas.text(x, y + 66, event, 30, INK if term >= T else MUTED)
+        if term == T or canvas.lines >= 2:
+            canvas.text(x, y + 66, event, 30, INK if term >= T else MUTED)
     canvas.disc(1064, 152, 24, RED)
     canvas.text(1064, 204, "candidate\nin term U", color=RED)
     canvas.arrow((1064, y - 44), (1064, 268), BLUE)
@@ -277,11 +300,14 @@ def draw_equal_terms(canvas: Canvas) -> None:
         canvas.text(box.center().x(), 154, case, color=LIGHT.on_accent if is_shown else MUTED)
     draw_log(canvas, 230, "*the voter*", (1, 2, 4, 5))
     canvas.text(1208, 230, "when it votes", color=MUTED, align=RIGHT)
-    draw_matching(canvas, 286, 4)
-    draw_log(canvas, 342, "*term 5's leader*", (1, 2, 4, 5, 5))
-    canvas.text(1208, 342, "created each t5", color=MUTED, align=RIGHT)
-    draw_matching(canvas, 398, 5)
-    draw_contradiction(canvas, 454, (1, 2, 4, 5, 5))
+    if canvas.lines >= 2:
+        draw_matching(canvas, 286, 4)
+    if canvas.lines >= 1:
+        draw_log(canvas, 342, "*term 5's leader*", (1, 2, 4, 5, 5))
+        canvas.text(1208, 342, "created each t5", color=MUTED, align=RIGHT)
+    if canvas.lines >= 4:
+        draw_matching(canvas, 398, 5)
+        draw_contradiction(canvas, 454, (1, 2, 4, 5, 5))
 
 
 def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -> None:
@@ -301,17 +327,20 @@ def draw_inequalities(canvas: Canvas, terms: Sequence[int], first_reason: str) -
         color = BLUE if holds else RED
         canvas.disc(x, 178, 36, LIGHT.accent_soft if holds else LIGHT.broken_soft)
         canvas.relation(x, 178, relation, color)
-        canvas.text(x, 242, reason, 30, color)
+        if canvas.lines >= 1:
+            canvas.text(x, 242, reason, 30, color)
         if not holds:
             canvas.verdict(x - 44, 152, good=False)
 
 
 def draw_higher_term(canvas: Canvas) -> None:
     draw_inequalities(canvas, (T, 5, 6, U), "the voter has ★,\nwhich is from term T")
-    draw_log(canvas, 360, "*term 6's leader*", (1, 2, 4, 6))
-    canvas.text(1208, 360, "created t6", color=MUTED, align=RIGHT)
-    draw_matching(canvas, 420, 4)
-    draw_contradiction(canvas, 480, (1, 2, 4, 6))
+    if canvas.lines >= 2:
+        draw_log(canvas, 360, "*term 6's leader*", (1, 2, 4, 6))
+        canvas.text(1208, 360, "created t6", color=MUTED, align=RIGHT)
+    if canvas.lines >= 3:
+        draw_matching(canvas, 420, 4)
+        draw_contradiction(canvas, 480, (1, 2, 4, 6))
 
 
 def draw_question(canvas: Canvas) -> None:
@@ -345,12 +374,17 @@ def draw_summary(canvas: Canvas) -> None:
     canvas.box(QRectF(MARGIN, 96, INNER_WIDTH, 62), GOLD)
     canvas.text(72, 127, CLAIM.replace("\n", " "), 32, align=LEFT)
     for row, (number, step) in enumerate(SUMMARY):
+        if canvas.lines <= row:
+            return
         y = 188 + 45 * row
         if number:
             canvas.disc(72, y, 20, BLUE)
             canvas.text(72, y, f"*{number}*", color=LIGHT.on_accent)
         canvas.text(110, y, step.replace("\n", " "), 30, align=LEFT)
-    canvas.text(110, 503, CONTRADICTION.replace("\n", " "), 30, RED, LEFT)
+    if canvas.lines > len(SUMMARY):
+        canvas.text(110, 503, CONTRADICTION.replace("\n", " "), 30, RED, LEFT)
+    if canvas.lines <= len(SUMMARY) + 1:
+        return
     canvas.box(QRectF(MARGIN, 532, INNER_WIDTH, 64), CARD)
     for column, term in enumerate((1, 2, 4)):
         box = around(120 + 104 * column, 564, 94, 48)
@@ -484,6 +518,11 @@ FIGURES = (
             "*That's why a leader only counts copies of entries from its own term.*",
         ),
     ),
-    Figure("summary", "The whole proof", draw_summary, CONCLUSION),
+    Figure("summary", "The whole proof", draw_summary, CONCLUSION, picture_lines=len(SUMMARY) + 2),
 )
-"""The figures in the order of their pages."""
+"""The complete figures, in the order of the first pages."""
+
+BUILD_UPS = tuple(
+    (figure, lines) for figure in FIGURES if figure.name != "question" for lines in figure.stops
+)
+"""The later pages, each with the number of lines it reveals. A poll shows its figure at once."""

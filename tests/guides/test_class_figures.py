@@ -5,9 +5,10 @@ import pytest
 
 from raftviz.raft.log import Log
 from raftviz.raft.rules import log_is_up_to_date
-from raftviz.teaching.classes.slide_pictures import page_titles
+from raftviz.teaching.classes.class_plan import read_plan
+from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
 from tests.guides.class_figures import LESSONS
-from tests.guides.proof_figures import CANDIDATES, FIGURE_8, FIGURES, VOTER_LOG
+from tests.guides.proof_figures import BUILD_UPS, CANDIDATES, FIGURE_8, FIGURES, VOTER_LOG
 
 PROOF = LESSONS / "raft-proof.pdf"
 
@@ -17,7 +18,34 @@ def letters(text):
 
 
 def test_the_pages_have_the_titles_of_the_figures():
-    assert [*page_titles(PROOF)] == [figure.title for figure in FIGURES]
+    figures = (*FIGURES, *(figure for figure, _ in BUILD_UPS))
+    assert [*page_titles(PROOF)] == [figure.title for figure in figures]
+
+
+@pytest.mark.slow
+def test_each_slide_of_the_proof_goes_through_the_stops_of_its_figure():
+    slides = read_plan((LESSONS / "second-class.plan.md").read_bytes()).slides
+    proof = (
+        slide for slide in slides if slide.picture.startswith(PROOF.name) and not slide.directives
+    )
+    for slide in proof:
+        picture = SlidePicture.find(slide.picture, LESSONS)
+        end = picture.page - len(FIGURES)
+        shown = [
+            (figure.title, lines)
+            for figure, lines in BUILD_UPS[end - picture.earlier_pages - 1 : end]
+        ]
+        figure = next(figure for figure in FIGURES if figure.title == slide.shown_title)
+        assert shown == [(figure.title, lines) for lines in figure.stops]
+
+
+@pytest.mark.slow
+def test_a_page_reveals_only_the_first_sentences_of_its_figure():
+    with pypdfium2.PdfDocument(PROOF) as document:
+        for page, (figure, lines) in enumerate(BUILD_UPS, len(FIGURES)):
+            text = letters(document[page].get_textpage().get_text_range())
+            shown = [sentence for sentence in figure.sentences if letters(sentence) in text]
+            assert shown == [*figure.sentences[: max(0, lines - figure.picture_lines)]]
 
 
 @pytest.mark.parametrize("page", range(len(FIGURES)))

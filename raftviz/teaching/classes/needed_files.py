@@ -73,8 +73,8 @@ def with_pictures_in(target: Path, slides: Iterable[Slide], folder: Path) -> tup
 def _with_picture_in(target: Path, slide: Slide, folder: Path) -> Slide:
     for copy in copies_for_pictures([slide], folder, target):
         if copy.replaces:
-            page = SlidePicture.find(slide.picture, folder).page
-            link = picture_link(place_in(target, copy.source), page)
+            picture = SlidePicture.find(slide.picture, folder)
+            link = picture_link(place_in(target, copy.source), picture.page, picture.earlier_pages)
             before, old, after = slide.source.partition(f"]({slide.picture})")
             source = old and f"{before}]({link}){after}"
             return attrs.evolve(slide, picture=link, source=source)

@@ -55,18 +55,25 @@ class SlidePicture:
     path: Path
     page: int = 1
     version: tuple[int, int] = (0, 0)
+    earlier_pages: int = 0
+    """How many pages before ``page`` build up the picture in a talk."""
 
     @classmethod
     def find(cls, link: str, folder: Path | None) -> "SlidePicture":
-        """Return the picture for a link such as ``deck.pdf#page=3``. Raises SlideError."""
-        parts = re.fullmatch(r"(.*?)(?:#page=(\d{1,9})|(#[^#.]*))?", link, re.IGNORECASE)
+        """Return the picture for a link such as ``deck.pdf#page=3`` or ``deck.pdf#page=3-5``. Raises SlideError."""
+        parts = re.fullmatch(
+            r"(.*?)(?:#page=(\d{1,9})(?:-(\d{1,9}))?|(#[^#.]*))?", link, re.IGNORECASE
+        )
         assert parts is not None
+        first, last = int(parts[2] or 1), int(parts[3] or parts[2] or 1)
         name = unquote(parts[1]).replace("\\", "/")
         with _errors_of(name):
-            if parts[3]:
+            if parts[4]:
                 raise PictureError(
-                    f"to choose a page, write something like “#page=3” instead of “{parts[3]}”"
+                    f"to choose a page, write something like “#page=3” instead of “{parts[4]}”"
                 )
+            if parts[3] and not 1 <= first <= last:
+                raise PictureError("pages count up from 1, so write something like “#page=3-5”")
             _check_ending(name)
             path = (
                 file_in(folder, name) if folder and is_safe_picture(name, SLIDE_ENDINGS) else None
@@ -76,7 +83,11 @@ class SlidePicture:
             if not path.exists():
                 raise PictureError("the file isn't in the class plan's folder")
             status = path.stat()
-        return cls(path, int(parts[2] or 1), (status.st_mtime_ns, status.st_size))
+        return cls(path, last, (status.st_mtime_ns, status.st_size), last - first)
+
+    def at_stop(self, index: int) -> "SlidePicture":
+        """Return the page that a talk shows at one of the slide's stops, counted from 0."""
+        return SlidePicture(self.path, self.page - max(0, self.earlier_pages - index), self.version)
 
     def rendered(self, size: tuple[int, int]) -> "Image":
         """Return the picture in RGB, as large as it fits into this number of pixels. Raises SlideError."""
@@ -109,10 +120,11 @@ def with_picture(prepared: PreparedSlide | None, picture: ExportedPicture | None
     return prepared
 
 
-def picture_link(name: str, page: int) -> str:
+def picture_link(name: str, page: int, earlier_pages: int = 0) -> str:
     """Return the link with which a plan shows a page of the file with this name."""
     quoted = re.sub(r"[\s%#()\[\]]", lambda found: quote(found[0]), name)
-    return f"{quoted}#page={page}" if name.lower().endswith(".pdf") else quoted
+    pages = f"{page - earlier_pages}-{page}" if earlier_pages else page
+    return f"{quoted}#page={pages}" if name.lower().endswith(".pdf") else quoted
 
 
 def picture_files(slides: Iterable[Slide], folder: Path) -> Iterator[Path]:

@@ -120,19 +120,21 @@ def test_a_restart_keeps_only_what_the_slide_puts_on_disk():
 
 @pytest.mark.parametrize("file", ["raft-overview.pdf", "raft-proof.pdf"])
 def test_each_figure_has_a_slide_with_its_title(file):
-    pages = {
-        SlidePicture.find(slide.picture, lesson_path()).page: slide.shown_title
+    titles = [*page_titles(lesson_path(file))]
+    shown = {
+        (titles[SlidePicture.find(slide.picture, lesson_path()).page - 1], slide.shown_title)
         for slide in slides_of(*CLASSES)
         if slide.picture.startswith(file)
     }
-    assert pages == dict(enumerate(page_titles(lesson_path(file)), 1))
+    assert shown == {(title, title) for title in titles}
 
 
 def test_the_second_class_ends_with_the_guarantees_and_then_the_proof_in_its_order():
-    links = [slide.picture for slide in filterfalse(is_reserve, slides_of("second-class"))]
-    proof = (f"raft-proof.pdf#page={page}" for page in (*range(2, 11), 12))
-    before = "raft-proof.pdf#page=1", "raft-overview.pdf#page=4", "raft-overview.pdf#page=5"
-    assert links[-13:] == [*before, *proof]
+    titles = [slide.title for slide in filterfalse(is_reserve, slides_of("second-class"))]
+    proof, overview = (
+        [*page_titles(lesson_path(f"raft-{name}.pdf"))] for name in ("proof", "overview")
+    )
+    assert titles[-13:] == [proof[0], *overview[3:5], *proof[1:10], proof[11]]
 
 
 def test_each_guarantee_has_its_rules():

@@ -65,7 +65,8 @@ class PictureCover(Overlay):
             QTimer.singleShot(0, self, lambda: show.open(show.number))
         is_shown = self._is_wanted and self._is_projected == self._plans.is_presenting
         picture = show.picture if is_shown and show.is_only_title and not show.is_at_end else None
-        self.view.show_picture(picture, show.slide.shown_title)
+        mark = show.mark_text if self._is_projected else ""
+        self.view.show_picture(picture, show.slide.shown_title, mark)
         (self.cover if picture else self.hide)()
 
     @guarded

@@ -202,7 +202,14 @@ class SlideShow(QObject):
     @property
     def picture(self) -> SlidePicture | None:
         """The picture of the current slide, if this slide is open."""
-        return self.cache.pictures.get(self.slide.content) if self.is_open else None
+        picture = self.cache.pictures.get(self.slide.content) if self.is_open else None
+        return picture.at_stop(self._index) if picture and self._last_page_stop else picture
+
+    @property
+    def _last_page_stop(self) -> int:
+        """The index of the last stop of a slide with only a picture. Only a talk stops at each page."""
+        picture = self.cache.pictures.get(self.slide.content) if self.is_only_title else None
+        return picture.earlier_pages if picture and self._is_presenting() else 0
 
     @property
     def is_visible(self) -> bool:
@@ -252,7 +259,7 @@ class SlideShow(QObject):
         if self.number or self.is_at_end or self.wrong_answer.is_active:
             return False
         slide = self.visible_slide
-        return self.is_only_title or (slide is not None and self.stop is slide.stops[0])
+        return self.stop is slide.stops[0] if slide else self.is_only_title and not self._index
 
     @property
     def stop(self) -> Stop | None:
@@ -385,6 +392,8 @@ class SlideShow(QObject):
                         self._enter(self.shown, index)
                 finally:
                     self.is_opening = False
+            else:
+                self._index = self._last_page_stop if index == _LAST else index
             self._panels = self.panels
             self.slide_shown.emit()
             self.changed.emit()
@@ -498,7 +507,7 @@ class SlideShow(QObject):
             return "play Raft's rule"
         if self._target is None and self.wrong_answer.planned_on(self.visible_slide):
             return "show what the wrong answer leads to"
-        return self._case_text or self._next_stop_text
+        return self._case_text or (self._next_stop_text if self._target is None else "skip ahead")
 
     @property
     def _case_text(self) -> str:
@@ -514,8 +523,6 @@ class SlideShow(QObject):
     def _next_stop_text(self) -> str:
         shown = self.shown
         leave = "show the end screen" if self._is_last else "show the next slide"
-        if self._target is not None:
-            return "skip ahead"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
             return "return to the slide"
         run = shown.run if shown else None
@@ -529,8 +536,9 @@ class SlideShow(QObject):
             if not run.current.is_done or (run.current.study and is_same_step):
                 return "move the sliders" if run.current.study else "keep playing"
             return leave if run.number == shown.steps[-1] else "show the next step"
-        is_last = shown is None or self._index + 1 == len(shown.stops)
-        return leave if is_last else "keep playing"
+        if shown is None:
+            return "show more of this slide" if self._index < self._last_page_stop else leave
+        return leave if self._index + 1 == len(shown.stops) else "keep playing"
 
     @property
     def _is_edited(self) -> bool:
@@ -649,6 +657,10 @@ class SlideShow(QObject):
                 return
             if self._leave_from(here, by):
                 return
+        elif self._last_page_stop and 0 <= self._index + by <= self._last_page_stop:
+            self._index += by
+            self.slide_shown.emit()
+            return
         if by > 0:
             self.next_slide()
         elif self.number:
