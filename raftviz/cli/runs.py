@@ -70,8 +70,8 @@ def run(
 ) -> None:
     """Run a scenario in the terminal and print the result.
 
-    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. It can be a file
-    or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
+    SCENARIO is what to load: a scenario, session, recording, shared page, lesson, or class plan. It can
+    be a file or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     The exit code is 1 if one of Raft's properties was violated or a check in the scenario failed. It's 2 for
     invalid input.
@@ -126,8 +126,8 @@ def trace(
 ) -> None:
     """Save a run's events for other programs to read.
 
-    SCENARIO is a scenario, session, recording, shared page, lesson, or class plan. It can be a file
-    or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
+    SCENARIO is what to load: a scenario, session, recording, shared page, lesson, or class plan. It can
+    be a file or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     OUT is the file to create. Use .jsonl for a recording, which raftviz can also open. Use .shiviz for ShiViz,
     a tool that visualizes logs from distributed systems.
