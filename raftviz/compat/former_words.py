@@ -209,6 +209,7 @@ REWORDED = (
     ("any majority", "possible majority"),
     ("can never get enough", ""),
     ("needs an unknown number", ""),
+    ("Bookmark…", "Add bookmark"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -111,17 +111,17 @@ class SlideRun:
     session: Session
     start: Cursor
     end: Cursor
-    prediction: Prediction | None
-    play: str
-    panels: tuple[str, ...]
-    selected: Picked | None
-    comparison: tuple[HistoryCursor | None, bool]
+    prediction: Prediction | None = None
+    play: str = "steps"
+    panels: tuple[str, ...] = ()
+    selected: Picked | None = None
+    comparison: tuple[HistoryCursor | None, bool] = None, False
     """The values of ``Session.compared`` and ``Session.is_right``, which change when a comparison ends."""
-    picture: str
+    picture: str = "stage"
     """One of ``PICTURES``."""
-    labels: tuple[str, ...]
+    labels: tuple[str, ...] = ()
     """The words before the rows of a figure."""
-    asks_at_stop: bool
+    asks_at_stop: bool = False
     """Whether the setting ``ask`` names a time or the start, and not a bookmark."""
     diagram: SlideRunDiagram | None = None
     selected_messages: tuple[MessageSelector, ...] = ()

@@ -82,7 +82,8 @@ def finding_steps(
     """
     branch, last = end.branch, slide_moment(session, end)
     harms = {harm.event + 1 for harm in session.checker.violations_at(branch, end.count)}
-    outline = (yield from _outlining(session, start, end))[-MOST_STEPS:]
+    told = yield from outlining(session, start, end)
+    outline = sorted({start.count, *told, end.count})[-MOST_STEPS:]
     gaps: list[range] = []
     for before, after in pairwise(outline):
         middle = (before + after) // 2
@@ -104,15 +105,15 @@ def finding_steps(
     return steps, {*outline}
 
 
-def _outlining(session: Session, start: Cursor, end: Cursor) -> Generator[None, None, list[int]]:
-    """Return the counts of both positions, and of the steps that show an action or an outcome."""
+def outlining(session: Session, start: Cursor, end: Cursor) -> Generator[None, None, set[int]]:
+    """Return the counts of the steps between two positions that show an action or an outcome."""
     branch, last = end.branch, slide_moment(session, end)
     while not session.milestones.is_near(branch, end.count):
         session.milestones.read_on(branch)
         yield
     actions = user_actions(branch, start.count, end.count)
     results = outcomes(branch, session.milestones.between(branch, start.count, end.count), actions)
-    found = {start.count, end.count}
+    found = set[int]()
     for number in {*actions, *results}:
         later = (moment_after(last, count) for count in range(number + 1, end.count))
         step = next((at for at in later if not is_within_move(at) and ends_fine_step(at)), last)
@@ -122,7 +123,7 @@ def _outlining(session: Session, start: Cursor, end: Cursor) -> Generator[None, 
         is_alone = is_told and results.isdisjoint(range(number + 1, step.count))
         found.add(number + 1 if has_clock and number in results and not is_alone else step.count)
         yield
-    return sorted(found)
+    return found
 
 
 def step_sentence(session: Session, cursor: Cursor, *, is_before_vote: bool = False) -> str:

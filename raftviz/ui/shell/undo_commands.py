@@ -14,6 +14,12 @@ def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:
     return plans.history if is_next and not plans.is_presenting else None
 
 
+def _is_in_chapter(context: AppContext) -> bool:
+    """Return whether the audience sees the user's own run, which a stray key must not change."""
+    controller = context.controller
+    return context.get(ClassPlans).shows_chapters and controller.session is controller.own_session
+
+
 def _undo(context: AppContext) -> None:
     moves = context.get(LessonController).moves
     (_slides(context) or (moves if moves.undoes_next else context.controller)).undo()
@@ -23,8 +29,16 @@ def _undo(context: AppContext) -> None:
 def _can_undo(context: AppContext) -> bool:
     if _slides(context):
         return True
+    if _is_in_chapter(context):
+        return False
     moves = context.get(LessonController).moves
     return moves.can_undo if moves.undoes_next else context.controller.undo_stack.canUndo()
+
+
+@requires("There's nothing to redo.")
+def _can_redo(context: AppContext) -> bool:
+    has_edit = context.controller.undo_stack.canRedo() and not _is_in_chapter(context)
+    return has_edit or _slides(context, redo=True) is not None
 
 
 def _undo_text(context: AppContext) -> str:
@@ -52,8 +66,6 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "redo", "Redo", "Edit", ("Ctrl+Shift+Z", "Ctrl+Y"),
         "Redo the last change you undid.",
-        lambda c: (_slides(c, redo=True) or c.controller).redo(), requires(
-        "There's nothing to redo.")(lambda c: bool(_slides(c, redo=True) or c.controller.undo_stack.canRedo())),
-        says=_redo_text,
+        lambda c: (_slides(c, redo=True) or c.controller).redo(), _can_redo, says=_redo_text,
     ),
 )  # fmt: skip

@@ -156,9 +156,9 @@ COMMANDS: tuple[WindowCommand, ...] = (
     ),
     WindowCommand(
         "present", "Presenter mode", "View", ("F11",),
-        "Go full screen with large text, showing only the picture and the current lesson. Press Esc twice to "
-        "exit. If a class plan is open, F5 starts from its first slide.",
-        lambda c: c.get(PresenterMode).toggle(),
+        "Go full screen with large text. If the run has bookmarks, each one starts a chapter. PgDown goes on, "
+        "and pressing Esc twice exits. If a class plan is open, F5 starts from its first slide.",
+        lambda c: c.get(PresenterMode).toggle(), short="Present",
     ),
     WindowCommand(
         "present-next", "Presenter: forward", "View", ("PgDown",),

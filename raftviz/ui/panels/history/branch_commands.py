@@ -56,9 +56,10 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(BranchController).delete(), _has_several,
     ),
     WindowCommand(
-        "bookmark", "Bookmark…", "Branch", ("Ctrl+D",),
-        "Bookmark this moment, or edit the bookmark that's already here.",
-        lambda c: c.get(BranchController).bookmark(), short="Bookmark…",
+        "bookmark", "Add bookmark…", "Branch", ("Ctrl+D",),
+        "Name this moment, or edit the bookmark that's already here. When you present the run, each bookmark "
+        "starts a chapter.",
+        lambda c: c.get(BranchController).bookmark(), short="Add bookmark",
     ),
     WindowCommand(
         "next-bookmark", "Next bookmark", "Branch", ("Ctrl+Down",),

@@ -38,6 +38,9 @@ ONLY_IN_SIMULATIONS = (
     "Only simulations can have more than one branch. Real clusters and recordings can't."
 )
 ONLY_BRANCH = "You can't delete the only branch."
+STARTS_CHAPTER = (
+    "When you present this run, a chapter starts here. Name it after what happens next."
+)
 NO_NEXT_BOOKMARK = "There are no later bookmarks on this branch."
 NO_PREVIOUS_BOOKMARK = "There are no earlier bookmarks on this branch."
 
@@ -278,7 +281,7 @@ class BranchController(QObject):
     def _fill(self, menu: QMenu, actions: Iterable[QAction]) -> None:
         """Add entries to a context menu.
 
-        The entry of a command, such as *Bookmark…*, is also part of other menus. Therefore, it is
+        The entry of a command, such as *Add bookmark…*, is also part of other menus. Therefore, it is
         not deleted with this menu. All other entries are deleted with the menu.
         """
         for action in actions:
@@ -345,7 +348,9 @@ class NameAndNoteDialog(ScrollingDialog):
         self.name.selectAll()
         self.note = QPlainTextEdit(label.note)
         self.note.setTabChangesFocus(True)
-        self.note.setPlaceholderText("Optional. It won't appear on slides or shared pages.")
+        self.note.setPlaceholderText(
+            "Optional. It's just for you, so it won't appear on slides or shared pages."
+        )
         self.note.setFixedHeight(self.fontMetrics().lineSpacing() * 6)
         fields: dict[str, QWidget] = {"Name": self.name, "Note": self.note}
         self.color: ComboBox | None = None
@@ -356,6 +361,8 @@ class NameAndNoteDialog(ScrollingDialog):
             for place in places:
                 self.color.setItemIcon(place, branch_icon(theme, place, 20))
             fields["Color"] = self.color
+        else:
+            self.column.addWidget(text_label(STARTS_CHAPTER))
         for words, field in fields.items():
             add_items(self.column, field_label(words, field, tone="muted"), field)
         self._error = text_label(tone="broken")

@@ -180,6 +180,7 @@ class PresenterMode(QObject):
         from raftviz.ui.shell.presenter.pen import Pen
 
         window, plans = self._window, self._plans
+        plans.begin_talk()
         if plans.show is not None:  # The class begins with its slide.
             window.context.controller.comparing.stop()
         self._before = window.windowState(), window.normalGeometry()
@@ -301,6 +302,7 @@ class PresenterMode(QObject):
             self._plans.show.wrong_answer.close()
             self._plans.show.pointer.end()
             self._plans.show.leave_end()
+        self._plans.end_talk()
         self._close_console()
         self._lessons.audience.set_polling(polling=False, enlarged=False)
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):

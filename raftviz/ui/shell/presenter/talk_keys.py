@@ -138,8 +138,9 @@ class TalkKeys(QObject):
             return None
         if key == _Key.Key_Space and show.wrong_answer.offers_story:
             return show.wrong_answer.play_story
-        # Space plays and pauses a cluster.
-        is_paging = key in (*_PAGES, *_ARROWS) or (key == _Key.Key_Space and not show.shows_cluster)
+        # Space plays and pauses a cluster. In a chapter, that would run on into the next one.
+        can_play = show.shows_cluster and not show.has_chapters
+        is_paging = key in (*_PAGES, *_ARROWS) or (key == _Key.Key_Space and not can_play)
         return partial(self._page, key) if is_paging else None
 
     def _page(self, key: int) -> None:

@@ -9,7 +9,7 @@ import attrs
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.session.moves import moves_until
-from raftviz.core.sim.actions.types import Crash, Heal, Partition, Restart, Whiteboard
+from raftviz.core.sim.actions.types import Whiteboard
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, History, Moment, Record
 from raftviz.core.sim.host import Host
@@ -157,16 +157,6 @@ def moves_after(ends: list[int], count: int) -> float:
     if not 0 < move < len(ends):
         return min(move, len(ends) - 1)
     return move - (ends[move] - count) / (ends[move] - ends[move - 1])
-
-
-def begins_period(bookmark: Bookmark) -> bool:
-    """Return whether a bookmark was set at a fault or its repair, and so names the time after it."""
-    branch = bookmark.branch
-    return any(
-        isinstance(record.event, ActionPerformed)
-        and isinstance(record.event.act, Crash | Restart | Partition | Heal)
-        for record in branch.acts(branch.count_at(bookmark.time_us - 1), bookmark.count)
-    )
 
 
 def named_places(

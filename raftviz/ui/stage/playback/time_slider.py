@@ -3,6 +3,7 @@
 from bisect import bisect_right
 from functools import partial
 from itertools import groupby
+from math import inf
 from operator import itemgetter
 
 from PySide6.QtCore import QEvent, QPointF, QRectF, Qt, QTimer
@@ -37,7 +38,6 @@ from raftviz.ui.stage.playback.slider_model import (
     SliderScale,
     TermIndex,
     TermSpan,
-    begins_period,
     move_ends,
     moves_after,
     named_places,
@@ -48,7 +48,7 @@ _MARGIN, _MARK, _TRACK = 6.0, 4.5, 20.0
 
 _CORNER = 6.0
 
-_WIDEST_NAME = 110.0
+_WIDEST_NAME = 160.0
 """The width in pixels at the normal text size above which the name of a bookmark is shortened."""
 
 _NEWEST_PART = 60.0
@@ -288,24 +288,25 @@ class TimeSlider(QWidget):
         return marks
 
     def labels(self) -> list[tuple[QRectF, str, Bookmark]]:
-        """Return the names of the bookmarks that have room. A name covers the time that it describes."""
+        """Return the names of the bookmarks that have room. A name starts at its bookmark."""
         moment, ends, scale = self._moment, self._move_ends, word_scale()
         bookmarks = self._controller.session.known_bookmarks
         if not (bookmarks and self.shows_bookmarks) or moment.secrecy.hides_marks:
             return []
         metrics, height, padding = QFontMetricsF(self._font), _TRACK * scale, 8 * scale
         labels, free = [], 0.0
-        for count, time_us, name, bookmark in named_places(bookmarks, moment.branch):
-            x = self._x_after(count) if ends else self.x_of(time_us)
+        places = named_places(bookmarks, moment.branch)
+        xs = [self._x_after(count) if ends else self.x_of(time_us) for count, time_us, *_ in places]
+        for x, (count, _, name, bookmark) in zip(xs, places, strict=True):
             is_on_track = ends[0] <= count <= ends[-1] if ends else x <= self.width()
-            room = min(_WIDEST_NAME * scale, self.width() - free - padding)
-            text = metrics.elidedText(name, Qt.TextElideMode.ElideRight, room)
-            if is_on_track and text and free <= x + padding:
+            # A name ends before the next bookmark. The names of close neighbors follow each other.
+            next_x = next((later for later in xs if later > x + 4 * padding), inf)
+            room = min(_WIDEST_NAME * scale, self.width() - free, next_x - max(free, x) - 6)
+            text = metrics.elidedText(name, Qt.TextElideMode.ElideRight, room - padding)
+            if is_on_track and text:
                 width = metrics.horizontalAdvance(text) + padding
-                left = x - width - 2
-                if not ends and begins_period(bookmark):
-                    left = min(x + 2, self.width() - width)
-                box = QRectF(max(free, left), (self.height() - height) / 2, width, height)
+                left = max(free, min(x + 2, self.width() - width))
+                box = QRectF(left, (self.height() - height) / 2, width, height)
                 labels.append((box, text, bookmark))
                 free = box.right() + 4
         return labels

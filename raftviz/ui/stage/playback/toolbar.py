@@ -1,4 +1,4 @@
-"""The toolbar: Home, clock or whiteboard, Undo, the most frequent actions, settings, rules and the search."""
+"""The toolbar: Home, clock or whiteboard, Undo, talks, the most frequent actions, settings, rules and the search."""
 
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QResizeEvent
@@ -18,6 +18,9 @@ from raftviz.ui.stage.playback.state_buttons import SteadyButton
 
 _COMMANDS = ("home-page", "undo", "request", "type-request", "crash-leader", "load", "rules")
 """The commands that have a plain button. None of them acts on the selection."""
+
+_OF_TALKS = ("bookmark", "present")
+"""These buttons give way first in a narrow window. The menus have their commands, too."""
 
 _MODE_TIPS = {
     "clock": "Start the clock from here.",
@@ -57,7 +60,10 @@ class Toolbar(QFrame):
         switch.setObjectName("switch")
         row_layout(switch, clock, board, margins=0, spacing=0)
         writes = row_layout(None, write, typed, margins=0, spacing=1)
-        parts = home, switch, undo, None, writes, crash, partition, network, rules, (search, 100)
+        self._of_talks = [action_button(actions[id_]) for id_ in _OF_TALKS]
+        buttons |= zip(_OF_TALKS, self._of_talks, strict=True)
+        first = home, switch, undo, None, *self._of_talks, None
+        parts = *first, writes, crash, partition, network, rules, (search, 100)
         row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
         for button in buttons.values():
             button.setMinimumWidth(_LEAST_WIDTH)
@@ -75,7 +81,7 @@ class Toolbar(QFrame):
         board.clicked.connect(lambda: self._choose(whiteboard=True))
         search.clicked.connect(actions["palette"].trigger)
         actions["whiteboard"].changed.connect(self._show_mode)
-        actions["rules"].changed.connect(self._fit_rules)
+        actions["rules"].changed.connect(self._fit)
         actions["heal"].enabledChanged.connect(self._show_partition_or_heal)
         self._undo = actions["undo"]  # Each look-up in the table would update the entry.
         self._undo.enabledChanged.connect(self._show_undo)
@@ -93,6 +99,7 @@ class Toolbar(QFrame):
             part.setVisible(has_cluster)
         self._has_cluster = has_cluster
         self._show_undo()
+        self._fit()
 
     def _show_undo(self) -> None:
         self._buttons["undo"].setVisible(self._has_cluster and self._undo.isEnabled())
@@ -104,14 +111,17 @@ class Toolbar(QFrame):
             set_style_property(button, "tight", self.width() < _ROOMY_WIDTH * word_scale())
             # Until its style changes, a button remembers its size.
             QApplication.sendEvent(button, QEvent(QEvent.Type.StyleChange))
-        self._fit_rules()
+        self._fit()
 
-    def _fit_rules(self) -> None:
-        """Count the changed rules only if this leaves room for the search. The stage names them, too."""
+    def _fit(self) -> None:
+        """Leave room for the search. If necessary, omit the number of changed rules, which the stage names, too."""
         rules, search = self._buttons["rules"], self._buttons["palette"]
         rules.setText(self._actions["rules"].iconText())
-        others = sum(button.sizeHint().width() for button in {*self._buttons.values()} - {search})
-        if others + search.fontMetrics().horizontalAdvance(_SEARCH) + _SPACES > self.width():
+        room = self.width() - _SPACES - search.fontMetrics().horizontalAdvance(_SEARCH)
+        room -= sum(button.sizeHint().width() for button in {*self._buttons.values()} - {search})
+        for button in self._of_talks:
+            button.setVisible(self._has_cluster and room >= 0)
+        if room + sum(button.sizeHint().width() for button in self._of_talks) < 0:
             rules.setText(panel_title("rules"))
 
     def _choose(self, *, whiteboard: bool) -> None:

@@ -16,7 +16,12 @@ def _can_keep_story(context: AppContext) -> bool:
 def _keep_story(context: AppContext) -> None:
     from raftviz.ui.teaching.classes.strip.opening import keep_story  # noqa: PLC0415 - rarely needed
 
-    keep_story(context, context.get(ClassPlans))
+    if (plans := context.get(ClassPlans)).shows_chapters:
+        context.controller.show_status(
+            "End the presentation first. A run's chapters aren't a class plan."
+        )
+    else:
+        keep_story(context, plans)
 
 
 def restore_draft(context: AppContext, path: Path) -> None:
@@ -54,7 +59,8 @@ def list_slides(context: AppContext) -> None:
 
     plans = context.get(ClassPlans)
     assert plans.show is not None
-    SlideList(context, plans, plans.show)
+    if plans.plan is not None:
+        SlideList(context, plans, plans.show)
 
 
 COMMANDS: tuple[WindowCommand, ...] = (
@@ -73,7 +79,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "next-part", "Next slide", "Lessons", ("F12",),
         "Go to the next slide or lesson in the class plan.",
         lambda c: c.get(ClassPlans).next_slide(),
-        requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).plan is not None),
+        requires("Choose a class plan first.")(lambda c: c.get(ClassPlans).show is not None),
     ),
     WindowCommand(
         "what-if", "Presenter: what if…", "Lessons", ("/",),

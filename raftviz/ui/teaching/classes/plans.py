@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -65,7 +66,7 @@ class ClassPlans(QObject):
         self.plan: ClassPlan | None = None
         self.path: Path | None = None
         self.show: SlideShow | None = None
-        """Shows the slides. It is None if no plan is open."""
+        """Shows the slides of the plan, or the chapters of a presented run. Otherwise, it is None."""
         self.spare_folder: Path | None = None
         """The folder in which a plan is saved if the teacher's folder cannot be written."""
         self.is_presenting = False
@@ -149,6 +150,28 @@ class ClassPlans(QObject):
         if message := missing_font_message(plan.text):
             self._say(message)
 
+    def begin_talk(self) -> None:
+        """If no plan is open and the user's run has bookmarks, show its chapters as slides."""
+        from raftviz.teaching.classes.chapters import chapters_of
+
+        controller = self._context.controller
+        session, cursor = controller.session, controller.session.cursor
+        is_own = not (session.staging.is_lesson or session.history.is_live or session.compared)
+        if self.show is None and is_own and (chapters := chapters_of(session)):
+            controller.pause()
+            show = self._show_slides(chapters, 0)
+            show.ended.connect(partial(controller.travel, partial(session.restore_cursor, cursor)))
+
+    @property
+    def shows_chapters(self) -> bool:
+        """Whether the user is presenting the chapters of a run."""
+        return self.show is not None and self.plan is None
+
+    def end_talk(self) -> None:
+        """If the slides are the chapters of a run, return to this run."""
+        if self.shows_chapters:
+            self.close()
+
     def close(self) -> None:
         """Close the class plan. The cluster or the lesson of the current slide stays open."""
         if self.show is not None:
@@ -161,6 +184,7 @@ class ClassPlans(QObject):
             self.slide_shown.emit()
 
     def _suspend(self) -> Resume | None:
+        self.end_talk()
         if self.show is None or self.plan is None:
             return None
         plan, path, data, history = self.plan, self.path, self._data, self.history
@@ -198,10 +222,13 @@ class ClassPlans(QObject):
             self.show.next_slide()
 
     def _take(self, plan: "ClassPlan", number: int) -> "SlideShow":
-        from raftviz.ui.teaching.classes.slide_show import SlideShow
-
         self.plan = plan
         self._adopt()
+        return self._show_slides(plan.slides, number)
+
+    def _show_slides(self, slides: Sequence["Slide"], number: int) -> "SlideShow":
+        from raftviz.ui.teaching.classes.slide_show import SlideShow
+
         if self.show is None:
             self.show = SlideShow(
                 self._context, lambda: self.folder, lambda: self.is_presenting, self
@@ -209,7 +236,7 @@ class ClassPlans(QObject):
             self.show.changed.connect(self.changed)
             self.show.slide_shown.connect(self.slide_shown)
             self.opened.emit()
-        self.show.take(plan.slides, number)
+        self.show.take(slides, number)
         return self.show
 
     def _adopt(self) -> None:

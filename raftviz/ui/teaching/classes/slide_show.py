@@ -11,6 +11,7 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.raft.cluster import Options
+from raftviz.teaching.classes.chapters import Chapter
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slide_pictures import SlidePicture
@@ -179,6 +180,11 @@ class SlideShow(QObject):
         return self.slides[self.number]
 
     @property
+    def has_chapters(self) -> bool:
+        """Whether the slides are the chapters of the user's own run, and not those of a plan."""
+        return isinstance(self.slide, Chapter)
+
+    @property
     def options(self) -> Options | None:
         """The cluster options of the last slide so far that shows a cluster, or else of the next.
 
@@ -344,6 +350,10 @@ class SlideShow(QObject):
     def progress_text(self) -> str:
         """A text such as “Slide 2 of 9 · 4:30 left”."""
         minutes, seconds = divmod(abs(self.left_s), 60)
+        if self.has_chapters:
+            return (
+                f"Chapter {self.number + 1} of {len(self.slides)} · {minutes}:{seconds:02} so far"
+            )
         words = f"{minutes}:{seconds:02} {'left' if self.left_s >= 0 else 'over time'}"
         if (extra := self.number + 1 - self.planned_count) > 0:
             return f"Backup {extra} of {len(self.slides) - self.planned_count} · {words}"
@@ -355,6 +365,8 @@ class SlideShow(QObject):
         count = self.planned_count
         extra = self.number + 1 - count
         place = f"{count} + {extra}" if extra > 0 else f"{self.number + 1} / {count}"
+        if self.has_chapters:
+            place = place.replace("/", "of")
         if self.detours.current:
             return f"{self.detours.warning or 'What if…?'}  ·  Esc to go back  ·  {place}"
         if self.wrong_answer.offers_story:
@@ -412,6 +424,10 @@ class SlideShow(QObject):
             elif self.cache.problem_of(slide) and not self._context.window.isFullScreen():
                 self._controller.show_status(self.cache.problem_of(slide))
             then()
+
+        if isinstance(slide, Chapter):  # The run stays open, so there's nothing to keep.
+            self._context.run_task("Opening the chapter…", self.cache.preparing(slide), done=show)
+            return
 
         def leave_run() -> None:
             is_silent = self._is_presenting() or self.cache.problem_of(slide)

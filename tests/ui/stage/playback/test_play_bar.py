@@ -212,15 +212,13 @@ def test_the_name_of_a_bookmark_leads_to_it_even_in_another_branch(
     assert not person.state.hosts[1].is_up
 
 
-@pytest.mark.parametrize(
-    ("name", "is_after"), [("leader-crashes", True), ("partition", True), ("split-vote", False)]
-)
-def test_only_the_name_of_a_bookmark_at_a_fault_covers_the_time_after_it(
-    shared_window: SharedWindow, name: str, is_after: bool
+@pytest.mark.parametrize("name", ["leader-crashes", "partition", "split-vote"])
+def test_the_name_of_a_bookmark_starts_at_its_moment(
+    shared_window: SharedWindow, name: str
 ) -> None:
     slider = shared_window.open(shipped(name)).window.play_bar.slider
     ((box, _, bookmark),) = slider.labels()
-    assert (box.left() > slider.x_of(bookmark.time_us)) == is_after
+    assert 0 < box.left() - slider.x_of(bookmark.time_us) < 5
 
 
 def test_an_open_question_hides_the_names_of_bookmarks(

@@ -27,10 +27,19 @@ def test_each_button_has_room_for_its_text_in_a_small_window(person: Person, sca
     person.window.looks.choose_text_scale(scale)
     person.window.resize(1024, 700)
     person.press("!")  # Undo appears.
-    for button in buttons(person):
+    of_talks = map(person.window.toolbar.button, ("bookmark", "present"))
+    omitted = {button for button in of_talks if button.isHidden()}
+    for button in {*buttons(person)} - omitted:
         needed = button.fontMetrics().horizontalAdvance(button.text())
         assert 0 < needed < button.width(), button.text()
         assert button.visibleRegion().boundingRect() == button.rect(), button.text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["bookmark", "present"])
+def test_a_laptop_has_room_for_the_buttons_of_a_talk(person: Person, command: str) -> None:
+    person.window.resize(1366, 768)
+    assert person.window.toolbar.button(command) in filter(QToolButton.isVisible, buttons(person))
 
 
 @pytest.mark.long

@@ -1,0 +1,112 @@
+"""Present a run as a talk: each bookmark begins a chapter, which is a slide that shows the run itself."""
+
+from bisect import bisect_right
+from collections.abc import Generator
+from itertools import pairwise
+
+import attrs
+
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.edits import bookmarks_on
+from raftviz.core.session.milestones import MilestoneKind
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.teaching.classes.class_plan import Slide
+from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.classes.slide_runs import SlideRun
+from raftviz.teaching.classes.stop_choices import StopChoices
+from raftviz.teaching.classes.story_outline import user_actions
+from raftviz.teaching.classes.story_steps import STEP_NAME, outlining, step_sentence
+from raftviz.teaching.lessons.markup.markdown import as_markdown
+
+
+@attrs.frozen(eq=False, kw_only=True)
+class Chapter(Slide):
+    """The part of a run from ``start`` to ``end``. The run isn't copied, so it keeps its file and its undo stack."""
+
+    session: Session
+    start: Cursor
+    end: Cursor
+    captions: tuple[Stop, ...]
+    """The sentences that an author has written for this part. They replace the steps that raftviz would choose."""
+    opening: str
+    """The sentence at the start, or an empty text."""
+
+    @property
+    def content(self) -> tuple[str, ...]:
+        """Tells the chapters of a talk apart."""
+        return self.title, str(self.start.count)
+
+    def preparing(self) -> Generator[None, None, PreparedSlide]:
+        """Find the stops in small steps. The run doesn't move, because it may be showing another chapter."""
+        session, start = self.session, self.start
+        later = self.captions or [*map(self._stop_after, (yield from self._finding_counts()))]
+        first = Stop(start, sentence=self.opening or step_sentence(session, start))
+        slide = PreparedSlide(session, StopChoices(), None, SlideRun(session, start, self.end))
+        stops = enumerate((first, *later), 1)
+        slide.add(attrs.evolve(stop, name=f"story step {number}") for number, stop in stops)
+        return slide
+
+    def _finding_counts(self) -> Generator[None, None, list[int]]:
+        """Return the counts of each action, of its results, and of the timeouts that lead to a new leader."""
+        session, branch = self.session, self.end.branch
+        counts = sorted((yield from outlining(session, self.start, self.end)))
+        latest_timeouts: dict[int, int] = {}
+        timeout_before_step: dict[int, int] = {}
+        for told in session.milestones.between(branch, self.start.count, self.end.count):
+            server = branch[told.number].part
+            if told.kind is MilestoneKind.CAMPAIGN:
+                latest_timeouts[server] = told.number + 1
+            elif told.kind is MilestoneKind.WIN and server in latest_timeouts:
+                timeout_before_step[bisect_right(counts, told.number)] = latest_timeouts[server]
+        return sorted({*counts, *timeout_before_step.values()})
+
+    def _stop_after(self, count: int) -> Stop:
+        cursor = Cursor(self.end.branch, count, self.end.branch.time_at(count))
+        return Stop(cursor, sentence=step_sentence(self.session, cursor))
+
+
+def chapters_of(session: Session) -> list[Chapter]:
+    """Return the chapters of the shown branch. What happens before the first one only sets up the cluster."""
+    branch = session.branch
+    marks = [mark for mark in bookmarks_on(session, branch) if not STEP_NAME.fullmatch(mark.name)]
+    if not marks:
+        return []
+    end = Cursor(branch, len(branch), session.end_of(branch))
+    notes = session.narration.notes(Moment(session.history, branch, end.count, int(end.time_us)))
+    captions = [
+        Stop(Cursor(branch, note.mark.count, note.mark.time_us), sentence=str(note.phrase))
+        for note in notes
+    ]
+    if captions and captions[0].cursor.count < marks[0].count:
+        marks.insert(0, Bookmark(branch, 0, branch.begins_us, session.title or "Introduction"))
+    starts = [Cursor(branch, mark.count, mark.time_us) for mark in marks]
+    if not captions and not session.is_on_whiteboard:
+        starts = [*map(_before_actions, starts, (0, *(mark.count for mark in marks)))]
+    chapters = []
+    for mark, (start, following) in zip(marks, pairwise((*starts, end)), strict=True):
+        # A caption at the next bookmark opens the next chapter.
+        limit = following.count + (following is end)
+        own = [stop for stop in captions if start.count <= stop.cursor.count < limit]
+        opening = own.pop(0).sentence if own and own[0].cursor.count == start.count else ""
+        note = as_markdown(mark.note) if mark.is_note_private else ""
+        chapter = Chapter(
+            0,
+            mark.name,
+            note,
+            session=session,
+            start=start,
+            end=following,
+            captions=tuple(own),
+            opening=opening or mark.public_note,
+        )
+        chapters.append(chapter)
+    return chapters
+
+
+def _before_actions(start: Cursor, earliest: int) -> Cursor:
+    """Move a start before the actions of the same instant. People often crash a server first, and then name it."""
+    first = max(earliest, start.branch.count_at(int(start.time_us) - 1))
+    actions = user_actions(start.branch, first, start.count)
+    return attrs.evolve(start, count=min(actions, default=start.count))
