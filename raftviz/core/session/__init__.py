@@ -41,5 +41,6 @@ Milestone
 Begin with ``session``, which performs actions, and ``history_cursor``, which moves through the events.
 For steps, read ``significance``, ``waves`` and ``steps``. For captions, read ``milestones``, ``narration``
 and ``caption_event``. For the pace, read ``auto_pauses`` and ``auto_speed``. ``edits`` and ``undo`` change
-branches, and ``linked_cursors`` compares two. In a ``detour``, a teacher tries what the students ask.
+branches, and ``linked_cursors`` compares two. After an action in the past, a ``repetition`` performs the
+``later_actions`` again. In a ``detour``, a teacher tries what the students ask.
 """

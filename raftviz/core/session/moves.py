@@ -1,4 +1,4 @@
-"""Find the moves of the whiteboard among the events of a branch."""
+"""Find the moves of the whiteboard among the events of a branch, and repeat actions in another run."""
 
 from collections.abc import Iterator
 
@@ -9,6 +9,7 @@ from raftviz.core.sim.actions.types import Action, Whiteboard
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Branch, Moment, Record, State
 from raftviz.core.sim.whiteboard import is_at_rest
+from raftviz.core.sim.world import World
 
 
 @attrs.frozen
@@ -77,3 +78,26 @@ def is_within_move(moment: Moment) -> bool:
         return not is_at_rest(moment.state)
     event = moment.branch[moment.count].event
     return not isinstance(event, ActionPerformed) or bool(event.note)
+
+
+def run_as_far_as(world: World, original: Moment, delay_us: int) -> None:
+    """Continue a repetition up to a moment of the original run, behind which it lags by ``delay_us``."""
+    time_us = original.time_us + delay_us
+    if rests(original):
+        # Without the bug, the previous move can need more messages.
+        world.finish_move()
+        time_us = max(time_us, world.time_us)
+    world.run_until_before(time_us)
+    # Other events can happen at the same time as an action. In both runs, perform the action after
+    # the same number of these events.
+    before = _events_at(original.branch, original.count, original.time_us)
+    while _events_at(world.branch, len(world.branch), time_us) < before:
+        if world.next_us() > time_us:
+            break
+        world.step()
+
+
+def _events_at(branch: Branch, count: int, time_us: int) -> int:
+    """Return how many of the first ``count`` events happened at this time. Do not count actions."""
+    first = branch.count_at(time_us - 1)
+    return sum(not isinstance(branch[at].event, ActionPerformed) for at in range(first, count))

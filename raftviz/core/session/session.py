@@ -95,6 +95,8 @@ class Session(HistoryCursor):
         self.is_right = False
         """Whether the current branch is on the right side if the window compares two branches."""
         self.bookmarks: tuple[Bookmark, ...] = ()
+        self.changed_pasts: set[Branch] = set()
+        """The branches that an action in the past has opened, until they repeat the later actions."""
         self.prepared_until: Cursor | None = None
         """If raftviz has played the first actions to set up the cluster, the position after them."""
         self.on_edit: Callable[[Edit], None] = lambda _: None
@@ -409,6 +411,7 @@ class Session(HistoryCursor):
             world.run_until_before(self.time_us)
         else:
             world = self._open_world(act_to_text(resolved))
+            self.changed_pasts.add(world.branch)
         record = perform(world, act)
         self.count = len(self.branch)
         self._time_us = float(max(self._time_us, world.time_us))

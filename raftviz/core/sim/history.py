@@ -205,6 +205,14 @@ class Branch:
         """The name of the branch, which users can change."""
         return self.label.name
 
+    @property
+    def original(self) -> "Branch":
+        """The branch that first had this label. After an undo, another branch takes its place."""
+        branch = self
+        while branch.parent and branch.parent.label is self.label:
+            branch = branch.parent
+        return branch
+
     def __len__(self) -> int:
         return self.fork + len(self._records)
 

@@ -125,6 +125,7 @@ class WindowParts(QtWidgets.QMainWindow):
         """Create the frames for the stage and the panels."""
         from raftviz.core.reference.panel_titles import panel_title
         from raftviz.ui.base.widgets.panel import LazyPanel
+        from raftviz.ui.panels.history.repeat_offer import RepeatOffer
         from raftviz.ui.shell.panel_table import PANELS
         from raftviz.ui.shell.places import Places
 
@@ -140,7 +141,9 @@ class WindowParts(QtWidgets.QMainWindow):
             context.arrangement, context.panel_widgets, self.stage, self.play_bar, self
         )
         self.setCentralWidget(self.places)
-        self.below_stage = FixedHeightContainer(self.caption_widget)
+        self.below_stage, self.repeat_offer = QtWidgets.QWidget(), RepeatOffer(context)
+        caption = FixedHeightContainer(self.caption_widget)
+        row_layout(self.below_stage, (caption, 1), self.repeat_offer, margins=0)
         self.places.stage_frame.column.addWidget(self.below_stage)
         self.canvas.planner.toggled.connect(self.place_caption)
 

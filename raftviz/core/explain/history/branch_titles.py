@@ -17,9 +17,7 @@ _FIRST_NAME, _UNNAMED = "main", "new branch"
 
 def branch_title(history: History, branch: Branch) -> str:
     """Return the given name of a branch, or else a title such as “2 · S1 crashes”."""
-    oldest = branch
-    while oldest.parent and oldest.parent.label is branch.label:  # Undo has replaced the parent.
-        oldest = oldest.parent
+    oldest = branch.original
     if oldest.parent is None:
         return AS_IT_WAS if branch.name == _FIRST_NAME else branch.name
     first = min(branch.act_numbers(oldest.fork, len(branch)), default=None)

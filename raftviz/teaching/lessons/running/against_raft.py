@@ -13,14 +13,14 @@ from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.properties.checker import Checker
 from raftviz.core.reference.rulebook import RULES, Rule, fired
-from raftviz.core.session.moves import rests
+from raftviz.core.session.moves import run_as_far_as
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.messages import without_message_id
 from raftviz.core.sim.actions.types import Decide, EnableVariant, VariantAction, Wake
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.events import ActionPerformed, Delivered
-from raftviz.core.sim.history import NETWORK, Branch, Moment, Record
+from raftviz.core.sim.history import NETWORK, Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.units import ms_text
 from raftviz.core.sim.world import World, new_history
@@ -140,7 +140,7 @@ def same_stops_with_raft(
     places = sorted([*((stop, None) for stop in stops), *actions], key=lambda it: it[0].count)
     repeated, delay_us = [], 0
     for moment, event in places:
-        _run_as_far_as(world, moment, delay_us)
+        run_as_far_as(world, moment, delay_us)
         delay_us = world.time_us - moment.time_us
         if not isinstance(event, ActionPerformed):
             repeated.append(Cursor(world.branch, len(world.branch), world.time_us))
@@ -178,40 +178,17 @@ def _moment_pairs(world: World, end: Moment, changes: tuple[str, ...]) -> Iterat
         assert isinstance(event, ActionPerformed)
         before = attrs.evolve(end, count=number, time_us=branch[number].time_us)
         if changes and isinstance(event.act, EnableVariant) and not world.network.all_variants:
-            _run_as_far_as(world, before, delay_us)
+            run_as_far_as(world, before, delay_us)
             for change in changes:
                 perform(world, EnableVariant(change, is_named=False))
         if event.note or isinstance(event.act, VariantAction):
             continue
-        _run_as_far_as(world, before, delay_us)
+        run_as_far_as(world, before, delay_us)
         delay_us = world.time_us - before.time_us
         yield MomentPair(before, world.moment)
         perform(world, without_message_id(event.act))
-    _run_as_far_as(world, end, delay_us)
+    run_as_far_as(world, end, delay_us)
     yield MomentPair(end, world.moment)
-
-
-def _run_as_far_as(world: World, original: Moment, delay_us: int) -> None:
-    """Continue a repetition up to a moment of the original run, behind which it lags by ``delay_us``."""
-    time_us = original.time_us + delay_us
-    if rests(original):
-        # Without the bug, the previous move can need more messages.
-        world.finish_move()
-        time_us = max(time_us, world.time_us)
-    world.run_until_before(time_us)
-    # Other events can happen at the same time as an action. In both runs, perform the action after
-    # the same number of these events.
-    before = _events_at(original.branch, original.count, original.time_us)
-    while _events_at(world.branch, len(world.branch), time_us) < before:
-        if world.next_us() > time_us:
-            break
-        world.step()
-
-
-def _events_at(branch: Branch, count: int, time_us: int) -> int:
-    """Return how many of the first ``count`` events happened at this time. Do not count actions."""
-    first = branch.count_at(time_us - 1)
-    return sum(not isinstance(branch[at].event, ActionPerformed) for at in range(first, count))
 
 
 def _is_unaffected(move: RepeatedMove) -> bool:

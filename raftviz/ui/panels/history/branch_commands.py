@@ -2,11 +2,13 @@
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import bookmark_at_cursor
+from raftviz.core.session.later_actions import later_steps
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.panels.history.branch_controller import ONLY_IN_SIMULATIONS, BranchController
 from raftviz.ui.panels.history.panel import HistoryView
+from raftviz.ui.panels.history.repeat_offer import repeat_later_actions
 
 
 @requires(ONLY_IN_SIMULATIONS)
@@ -24,11 +26,21 @@ def _has_bookmarks(context: AppContext) -> bool:
     return bool(context.controller.session.bookmarks)
 
 
+@requires("First go back to before one of your actions or bookmarks, and change something there.")
+def _has_later_steps(context: AppContext) -> bool:
+    return bool(later_steps(context.controller.session))
+
+
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "open-branch", "New branch", "Branch", ("N",),
         "Start a new branch from this moment. The current branch keeps its later events.",
         lambda c: c.controller.open_branch(), _can_have_branches, short="New branch",
+    ),
+    WindowCommand(
+        "repeat-later", "Repeat later actions", "Branch", (),
+        "Repeat the old branch's later actions on this branch, and move its later bookmarks here.",
+        repeat_later_actions, _has_later_steps,
     ),
     WindowCommand(
         "next-branch", "Next branch", "Branch", ("Ctrl+B",),

@@ -98,8 +98,8 @@ class PlayBar(QFrame):
         """Show the current time and event. For a real cluster, also show how old the displayed state is."""
         self.time.show_session(session)
         if self._context.controller.comparing.beside:
-            self._uncompared.discard(session.branch)
-        self.outcomes.setVisible(session.branch in self._uncompared)
+            self._uncompared.discard(session.branch.original)
+        self.outcomes.setVisible(session.branch.original in self._uncompared)
         self.present.show_session(session)
         if self.time.isHidden() != _hides_time(session):
             self._fit()
