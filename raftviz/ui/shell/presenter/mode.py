@@ -153,7 +153,7 @@ class PresenterMode(QObject):
         self.prompt.hide()
         if (show := self._plans.show) is not None:
             was_at_start = show.is_at_start
-            show.open(0, then=lambda: self.say(FIRST_SLIDE) if was_at_start else None)
+            show.start_over(lambda: self.say(FIRST_SLIDE) if was_at_start else None)
 
     def toggle(self) -> None:
         """Start the presenter mode, or end it and restore the window."""

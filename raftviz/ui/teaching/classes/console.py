@@ -159,9 +159,9 @@ class Console(QWidget):
         note = note_of(self._plans, self._lessons) or "*This slide has no notes.*"
         if (html := rich_text(note, self._theme, {})) != self.note.text():
             set_html(self.note, html)
-        later = show.slides[show.number + 1 :]
-        self.following.setText(later[0].title[:80] if later else "This is the last slide.")
-        preview = show.cache.previews.get(later[0].content) if later else None
+        following = show.following
+        self.following.setText(following.title[:80] if following else "This is the last slide.")
+        preview = show.cache.previews.get(following.content) if following else None
         self._preview.setPixmap(self._fitted(preview) if preview else QPixmap())
         slide = None if show.is_at_end else show.visible_slide
         has_cluster = show.shows_cluster or (slide is not None and slide.has_cluster)

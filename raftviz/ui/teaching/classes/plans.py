@@ -99,7 +99,7 @@ class ClassPlans(QObject):
         """Show one of the ``reachable_slides``."""
         self.fetch_suspended()
         if self.show is not None:
-            self.show.open(number)
+            self.show.jump_to(number)
 
     def _class_options(self) -> Options | None:
         source = self.show or self._waiting_talk

@@ -51,6 +51,7 @@ class ShowPosition:
     has_begun: bool
     started_s: float
     polls: dict[Content, dict[tuple[int, int], Poll]]
+    way_back: tuple[int, int] | None
 
 
 class SlideShow(QObject):
@@ -86,6 +87,8 @@ class SlideShow(QObject):
         """The value of ``panels`` for which the window is arranged."""
         self._index = 0
         """The index of the last stop that the class has seen."""
+        self._way_back: tuple[int, int] | None = None
+        """The indexes of the slide and the stop that a talk has left for a jump, until it returns there."""
         self._target: int | None = None
         """The index of the stop to which the run is playing."""
         self._pace: StopPace | None = None
@@ -130,6 +133,10 @@ class SlideShow(QObject):
 
     def take(self, slides: Sequence[Slide], number: int) -> None:
         """Replace the slides. The window still shows the same cluster."""
+        if self._way_back:  # The slide can have moved, or be gone.
+            left, index = self.slides[self._way_back[0]], self._way_back[1]
+            same = (at for at, slide in enumerate(slides) if slide.text == left.text)
+            self._way_back = next(((at, index) for at in same), None)
         self.slides, self.number = slides, number
         self.leave_end()
         self.cache.take((*slides[number:], *slides[:number]))
@@ -148,12 +155,15 @@ class SlideShow(QObject):
         """Return where the class stands."""
         is_on_slide = self.is_open and not self._filing.is_modified
         stop, started_s = self._index if is_on_slide else None, self._started_s
-        return ShowPosition(self.number, stop, self.has_begun, started_s, self.cache.polls)
+        return ShowPosition(
+            self.number, stop, self.has_begun, started_s, self.cache.polls, self._way_back
+        )
 
     def continue_from(self, position: ShowPosition) -> None:
         """Take the clock and the votes of an earlier show of these slides."""
         self.has_begun, self._started_s = position.has_begun, position.started_s
-        self.cache.polls = position.polls
+        self.cache.polls, self._way_back = position.polls, position.way_back
+        self._index = position.stop or 0
 
     def end(self) -> None:
         """Stop showing slides."""
@@ -262,7 +272,7 @@ class SlideShow(QObject):
     @property
     def is_at_start(self) -> bool:
         """Whether the window shows the first stop of the first slide."""
-        if self.number or self.is_at_end or self.wrong_answer.is_active:
+        if self.number or self._way_back or self.is_at_end or self.wrong_answer.is_active:
             return False
         slide = self.visible_slide
         return self.stop is slide.stops[0] if slide else self.is_only_title and not self._index
@@ -307,7 +317,7 @@ class SlideShow(QObject):
                 self.restart_clock()
                 self._context.actions["present"].trigger()
 
-        self.open(0, then=present)
+        self.start_over(present)
 
     def begin_class(self) -> None:
         """When the class is first presented, set the clock to the planned start of the current slide."""
@@ -344,7 +354,13 @@ class SlideShow(QObject):
     @property
     def _is_last(self) -> bool:
         """Whether the slide ends the class or its backup slides."""
-        return self.number + 1 in (self.planned_count, len(self.slides))
+        return not self._way_back and self.number + 1 in (self.planned_count, len(self.slides))
+
+    @property
+    def following(self) -> Slide | None:
+        """The slide that comes after the current one, or None."""
+        number = self._way_back[0] if self._way_back else self.number + 1
+        return self.slides[number] if number < len(self.slides) else None
 
     @property
     def progress_text(self) -> str:
@@ -367,6 +383,8 @@ class SlideShow(QObject):
         place = f"{count} + {extra}" if extra > 0 else f"{self.number + 1} / {count}"
         if self.has_chapters:
             place = place.replace("/", "of")
+        if self._way_back:
+            place += f", then back to {self._way_back[0] + 1}"
         if self.detours.current:
             return f"{self.detours.warning or 'What if…?'}  ·  Esc to go back  ·  {place}"
         if self.wrong_answer.offers_story:
@@ -382,6 +400,23 @@ class SlideShow(QObject):
 
     # Move between slides and stops
 
+    def jump_to(self, number: int) -> None:
+        """Show a slide out of turn. After it, a talk returns to the stop where it was."""
+        self._skip_playback()
+        left = self._way_back or (self.number, self._index)
+
+        def remember() -> None:
+            if number != left[0] and self._is_presenting():
+                self._way_back = left
+                self.changed.emit()
+
+        self.open(number, then=remember)
+
+    def start_over(self, then: Callable[[], object]) -> None:
+        """Show the first slide, and go on from there."""
+        self._way_back = None
+        self.open(0, then=then)
+
     def open(self, number: int, index: int = 0, then: Callable[[], object] = lambda: None) -> None:
         """Show a slide at the stop with this index. If the slide cannot be shown, say why."""
         self.pointer.end()
@@ -393,6 +428,7 @@ class SlideShow(QObject):
 
         def show() -> None:
             """Put the prepared slide into the window, and report what is wrong with it in the status bar."""
+            self._way_back = self._way_back if number == self.number else None
             self.number, self._opened = number, slide.content
             self.is_at_end = False
             self.shown = self.cache.get(slide.content)
@@ -539,6 +575,8 @@ class SlideShow(QObject):
     def _next_stop_text(self) -> str:
         shown = self.shown
         leave = "show the end screen" if self._is_last else "show the next slide"
+        if self._way_back:
+            leave = f"return to slide {self._way_back[0] + 1}"
         if not self.is_only_title and (not self.is_visible or self._is_edited):
             return "return to the slide"
         run = shown.run if shown else None
@@ -599,7 +637,11 @@ class SlideShow(QObject):
 
     def next_slide(self) -> None:
         """Show the next slide. In a talk, the end screen comes before the reserve, and after it."""
-        if self._is_last and self._is_presenting() and not self.is_at_end:
+        if not self.slide.is_backup:  # A teacher who has jumped here wants to go on from here.
+            self._way_back = None
+        if self._way_back:
+            self.open(*self._way_back)
+        elif self._is_last and self._is_presenting() and not self.is_at_end:
             self.pointer.end()
             self.detours.leave()
             self.wrong_answer.close()
@@ -677,7 +719,9 @@ class SlideShow(QObject):
             self._index += by
             self.slide_shown.emit()
             return
-        if by > 0:
+        if self._way_back:
+            self.open(*self._way_back)
+        elif by > 0:
             self.next_slide()
         elif self.number:
             self.open(self.number - 1, _LAST)
