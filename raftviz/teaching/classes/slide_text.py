@@ -157,7 +157,7 @@ def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
     texts = [_own_text(source, stop) for stop in stops]
     # Many rows are high and narrow, so they leave more room beside them than below them.
     has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
-    is_narrow = (slide.picture == "figure" or has_many_rows) and not slide.diagram_at
+    is_narrow = (slide.picture != "stage" or has_many_rows) and not slide.diagram_at
     has_column = (
         len(slide.steps) > 1
         or source.has_list

@@ -44,6 +44,7 @@ class ReservedRoom:
     ring: ReservedRing
     cards: ReservedCards
     has_cards: bool
+    has_ring: bool = True
 
     @property
     def has_small_cards(self) -> bool:
@@ -56,6 +57,8 @@ class ReservedRoom:
 
     def logs_share(self, width: float, height: float) -> float:
         """Return the part of the stage's width that the cards get."""
+        if not self.has_ring:
+            return 1.0
         needs, rows = self.cards.needs, len(self.cards.whole.rows)
         usual, most = _FEW_SERVERS_SHARES if rows <= FEW_SERVERS else _SHARES
         if self.ring.groups or not self.cards.whole.last_index:
@@ -73,12 +76,14 @@ class ReservedRoom:
         return max(wanted, legible, 1 - _WIDEST_RING * height / width, _LEAST_SHARE)
 
 
-def reserve_room(contents: SlideContents) -> ReservedRoom:
-    """Return the room for what the stops of a slide show."""
-    return ReservedRoom(contents.ring, reserve_for_cards(contents.tables), contents.has_cards)
+def reserve_room(contents: SlideContents, *, has_ring: bool = True) -> ReservedRoom:
+    """Return the room for what the stops of a slide show. Without the ring, the cards get all of it."""
+    cards = reserve_for_cards(contents.tables)
+    return ReservedRoom(contents.ring, cards, contents.has_cards or not has_ring, has_ring)
 
 
 @lru_cache(maxsize=1)
 def with_clients(reserved: ReservedRoom) -> ReservedRoom:
-    """Return a reserved room that hides no clients, because a what-if is about them."""
-    return attrs.evolve(reserved, ring=attrs.evolve(reserved.ring, has_bystanders=False))
+    """Return a reserved room that hides neither the ring nor its clients, because a what-if is about them."""
+    ring = attrs.evolve(reserved.ring, has_bystanders=False)
+    return attrs.evolve(reserved, ring=ring, has_ring=True)

@@ -1,4 +1,4 @@
-"""The three classes that come with raftviz. Tests find their slides by title, so that slides can move."""
+"""The three classes and the short talk that come with raftviz. Tests find their slides by title, so that slides can move."""
 
 from functools import cache
 from pathlib import Path
@@ -6,6 +6,8 @@ from pathlib import Path
 from raftviz.teaching.classes.class_plan import Slide, read_plan
 
 CLASSES = ("class-of-45-minutes", "second-class", "third-class")
+
+SHORT_TALK = "raft-in-ten-minutes"
 
 _FOLDER = Path(__file__).parents[3] / "lessons"
 

@@ -19,7 +19,14 @@ from tests.teaching.classes.ready_classes import CLASSES, slides_of, titled
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 CLAIMS = {
-    "An election": {"new leader": "leader == S4 and S4.term == 2"},
+    "An election": {
+        "votes": "in_flight(RequestVoteResponse) == 2 and S5.term == 1",
+        "new leader": "leader == S4 and S4.term == 2",
+    },
+    "AppendEntries": {
+        "request": 'copies("book Bob") == 3 and requests_with_entries(S5) == 1',
+        "response": 'copies("book Bob") == 5 and S1.commit_index == 2 and S5.commit_index == 2',
+    },
     "A booking succeeds": {
         "entry": 'copies("book Ann") == 1 and in_flight(AppendEntries) == 4',
         "copies": 'copies("book Ann") == 5 and not committed("book Ann")',
@@ -30,8 +37,8 @@ CLAIMS = {
     "The network splits": {
         "two leaders": 'leaders == 2 and S4.term == 2 and copies("book Bob") == 5',
         "one commit": 'received("seat 3") and committed("book Dan") and waiting == 2',
+        "step down": 'S4.term == 3 and S4.role == "follower"',
     },
-    "The partition heals": {"step down": 'S4.term == 3 and S4.role == "follower"'},
     "Who can become the leader?": {"refused": "votes(S4) == 2 and not can_win(S4)"},
     "The leader repairs the logs": {
         "request": "next_index(S4) == 4 and in_flight(Heartbeat) == 4",
@@ -39,19 +46,19 @@ CLAIMS = {
         "second request": "next_index(S4) == 3 and requests_with_entries(S4) == 1",
         "repaired": 'copies("book Dan") == 5 and copies("book Cy") == 0 and waiting == 2',
     },
-    "Summary: Four rules": {
-        "commit": 'copies("book Eve") == 3 and committed("book Cy") and waiting == 0',
-        "protect": "crashed(S3) and not can_win(S5)",
-        "elect": "leader == S1",
-        "repair": 'has(S5, "book Eve")',
+    "Backup: nextIndex and matchIndex": {
+        "request": "next_index(S4) == 4 and match_index(S1) == 0",
+        "second request": "next_index(S4) == 3 and match_index(S1) == 3",
+        "acknowledged": "match_index(S4) == 3 and match_index(S5) == 3",
     },
+    "Summary: Four rules": {"elect": 'committed("book Eve") and waiting == 0'},
     "Backup: Followers find out what's committed": {
         "leader knows": "S1.commit_index == 6 and S2.commit_index == 5",
         "all know": "logs_agree and S5.commit_index == 6",
     },
     "Backup: A split vote": {
         "split vote": "votes(S2) == 2 and votes(S5) == 2",
-        "next term": "leader == S3 and S3.term == 9",
+        "next term": "leader == S5 and S5.term == 3",
     },
     "Backup: A booking without a majority": {
         "loss": 'not has(S2, "book Bob") and not committed("book Bob")'
@@ -220,8 +227,9 @@ def test_the_right_answers_have_different_letters(votes):
     assert places == [1, 2, 1, 1, 1, 2, 0, 2, 0, 1, 0]
 
 
-@pytest.mark.parametrize("index", range(11))
+@pytest.mark.parametrize("index", range(10))
 def test_each_vote_has_a_wrong_answer_with_a_consequence(votes, index):
+    votes.remove(live(FIGURE_8[0]).slide_run)  # Its own next stop is the consequence.
     checker, prediction = votes[index].session.checker, votes[index].prediction
     question = prediction.question
     answers = {*question.choices(5)} - {prediction.correct}

@@ -9,6 +9,7 @@ from raftviz.resources import lesson_path
 from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
+from raftviz.teaching.classes.slide_runs import question_in
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.lessons.library.catalog import lessons_in, read_file
@@ -26,12 +27,13 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 PAPER_NAME = re.compile(r"\b[A-Za-z][a-z]+(?:[A-Z][a-z]+)+\b|\bsuccess\b")
 
+FIGURE_8 = "Figure 8: When leaders crash"
 
 each_class = pytest.mark.parametrize("plan", CLASSES)
 
 
 def is_poll(slide):
-    return read_choices(slide.stops).waits_for_request or bool(slide.picture and slide.directives)
+    return read_choices(slide.stops).waits_for_request or bool(question_in(slide.directives))
 
 
 def is_reserve(slide):
@@ -179,7 +181,7 @@ def test_each_question_is_a_poll_with_at_most_four_choices(plan):
 def test_each_wrong_decision_causes_harm_or_delay():
     kinds = []
     polls = (slide for slide in slides_of(*CLASSES[:2]) if is_poll(slide) and not slide.picture)
-    for slide in map(prepared, polls):
+    for slide in (prepared(slide) for slide in polls if slide.title != FIGURE_8):
         slide.restore(slide.stops[-1])
         (answer,) = slide.run.current.answers.values()
         decision, checker = answer.decision, slide.session.checker
@@ -189,6 +191,12 @@ def test_each_wrong_decision_causes_harm_or_delay():
         finding = find_consequence(checker, answer.asked_at, decision, other_answer(decision))
         kinds.append(result_of(finding).kind)
     assert kinds == ["harm", "harm", "harm", "delay", "harm"]
+
+
+def test_only_part_d_refutes_the_wrong_answer_about_figure_8():
+    slide = prepared(titled(FIGURE_8))
+    slide.restore(slide.stops[-1])
+    assert (slide.stops[-1].name, asked_question(slide).worst_answer) == ("(d)", None)
 
 
 def test_the_first_two_classes_introduce_the_names_in_exams(names_in_exams):
@@ -231,7 +239,7 @@ def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
 def test_no_slide_draws_the_indexes_that_it_does_not_explain():
     slides = (slide for slide in slides_of(*CLASSES[:2]) if slide.stops)
     drawn = [it for it in slides if "indexes" in prepared(it).session.moment.secrecy.details]
-    assert [slide.title for slide in drawn] == ["The leader repairs the logs"]
+    assert [slide.title for slide in drawn] == ["Backup: nextIndex and matchIndex"]
     assert "(nextIndex)" in prepared(drawn[0]).stops[0].sentence
 
 

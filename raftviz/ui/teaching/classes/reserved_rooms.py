@@ -49,7 +49,8 @@ class ReservedRooms:
                     needs |= slide.needs_at(stop)
                     yield
             selected = slide.slide_run.selected if slide.slide_run else None
-            reserved = reserve_room(slide_contents(frames, needs, selected)) if frames else None
+            contents = slide_contents(frames, needs, selected) if frames else None
+            reserved = contents and reserve_room(contents, has_ring=slide.picture != "logs")
             self._found.setdefault(key, reserved)
         return self._found[key]
 

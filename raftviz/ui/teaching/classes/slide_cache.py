@@ -139,7 +139,7 @@ class SlideCache(QObject):
         if isinstance(shown, Detour):
             reserved = self.reserved_for(slide, shown.origin) or self._reserved_aside(shown.origin)
             is_same = shown.moment.state.clients == shown.origin.moment.state.clients
-            return reserved if is_same else with_clients(reserved)
+            return reserved if is_same and reserved.has_ring else with_clients(reserved)
         if isinstance(shown, ContinuationSession):
             return self._reserved_aside(shown)
         prepared = self.get(slide.content)

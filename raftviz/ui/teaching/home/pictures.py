@@ -140,7 +140,7 @@ _double_booking = partial(tickets, is_broken=True)
 _TILES: Sequence[tuple[Motif, tuple[str, ...]]] = (
     (ring(3, 3), ("explore", "new-live")),
     (ring(3, 1), ("servers-3", "lesson", "class-of-45-minutes")),
-    (ring(5, 2), ("servers-5",)),
+    (ring(5, 2), ("servers-5", "raft-in-ten-minutes")),
     (ring(7, 3), ("servers-7",)),
     (ring(4, 4, "candidate"), ("new", "add-slide")),
     (ring(5, 2, crashed=1), ("replace-lost", "what-happened", "record-acts")),

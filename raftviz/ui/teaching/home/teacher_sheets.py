@@ -21,6 +21,7 @@ from raftviz.ui.teaching.home.sheet import HomeRequests, HomeSheet, shortened, t
 from raftviz.ui.teaching.home.tiles import GAP, Tile, TileGrid, heading_label, note_label
 
 PLANS = {
+    "raft-in-ten-minutes": ("Raft in ten minutes", "A write, a crash, and a partition."),
     "class-of-45-minutes": ("First class", "How Raft works, in one lecture."),
     "second-class": ("Second class", "Why Raft is safe."),
     "third-class": ("Third class", "Clients, reads, snapshots and membership."),
@@ -64,16 +65,18 @@ def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     new = Tile("new-plan", "New class plan…", about, partial(_begin_plan, context))
     about = "Turn each page of your PDF into a slide, then add live slides in between."
     deck = Tile("own-slides", "Use your own slides…", about, partial(_begin_with_deck, context))
-    ready = [
-        Tile(name, *texts, partial(plans.open, str(shipped_folder() / f"{name}.plan.md"))).arrange()
-        for name, texts in PLANS.items()
-    ]
-    sheet.add_section("Ready to present", ready)
+    sheet.add_section("Ready to present", [_ready_tile(plans, name) for name in PLANS])
     sheet.add_section("Prepare your own", [deck.arrange(), new.arrange()])
     if own := [*_own_plans(context)]:
         sheet.add_section("Your class plans", own)
     sheet.column.addStretch(1)
     return sheet
+
+
+def _ready_tile(plans: ClassPlans, name: str) -> Tile:
+    path, (title, about) = shipped_folder() / f"{name}.plan.md", PLANS[name]
+    minutes = sum(slide.minutes for slide in _plan_in(path).slides)
+    return Tile(name, title, f"{minutes} min · {about}", partial(plans.open, str(path))).arrange()
 
 
 def _own_plans(context: AppContext) -> Iterator[Tile]:

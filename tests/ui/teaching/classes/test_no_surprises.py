@@ -121,7 +121,7 @@ class TestBeginning:
         show = present_slide(person, "Backup: A booking without a majority", 1)
         press(person, "present")
         button = person.window.findChild(SlideList).from_here
-        assert "slide 25" in button.text()
+        assert "slide 26" in button.text()
         button.click()
         assert person.window.presenter.showing
         assert (show.number, show.stop) == (24, show.shown.stops[1])

@@ -3,6 +3,9 @@
 from pathlib import Path
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 
 from raftviz.teaching.classes.class_plan import ENDING, read_plan
 from raftviz.teaching.classes.slide_pictures import picture_files
@@ -10,11 +13,12 @@ from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
 from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
 from raftviz.ui.teaching.classes.what_if.another_rule import show_change
 from raftviz.ui.teaching.home.tiles import Tile
+from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from tests.teaching.classes.prepared_slides import prepared
-from tests.teaching.classes.ready_classes import CLASSES, slides_of
+from tests.teaching.classes.ready_classes import CLASSES, SHORT_TALK, slides_of
 from tests.ui.teaching.classes.class_window import begin, one_screen, person
 from tests.ui.teaching.classes.slide_editing import choose
-from tests.ui.teaching.classes.what_if_bar import present_slide
+from tests.ui.teaching.classes.what_if_bar import present_slide, take
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -27,9 +31,35 @@ def test_the_home_page_offers_each_included_plan(person: Person) -> None:
     assert names <= {*person.home("classes")}
 
 
-def test_the_first_class_comes_first(person: Person) -> None:
+def test_the_short_talk_comes_before_the_classes(person: Person) -> None:
     tiles = person.home("classes")[CLASSES[0]].window().findChildren(Tile)
-    assert [tile.objectName() for tile in tiles if tile.isVisible()][:3] == [*CLASSES]
+    assert [tile.objectName() for tile in tiles if tile.isVisible()][:4] == [SHORT_TALK, *CLASSES]
+
+
+def test_a_ready_talk_shows_its_minutes(person: Person) -> None:
+    assert person.home("classes")[SHORT_TALK].about.text().startswith("10 min")
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_a_slide_about_logs_gives_them_the_whole_stage(person: Person) -> None:
+    present_slide(person, "The leader repairs the logs")
+    assert person.window.stage.logs.width() == person.window.stage.width()
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_an_experiment_brings_the_ring_back(person: Person) -> None:
+    present_slide(person, "The leader repairs the logs")
+    take(person, 3, "Crash")
+    QApplication.processEvents()
+    assert person.window.canvas.width() > 0
+
+
+@pytest.mark.usefixtures("one_screen")
+def test_a_click_on_an_answer_counts_a_hand(person: Person) -> None:
+    present_slide(person, "How many copies are enough?")
+    rows = [row for row in person.window.findChildren(AnswerRow) if row.isVisible()]
+    QTest.mouseClick(rows[3].words, Qt.MouseButton.LeftButton)
+    assert person.window.lessons.run.progress.poll.hands == (0, 0, 0, 1)
 
 
 @pytest.mark.long

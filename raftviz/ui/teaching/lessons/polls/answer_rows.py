@@ -3,8 +3,8 @@
 import re
 from collections.abc import Sequence
 
-from PySide6.QtCore import QEvent, QRectF, Qt
-from PySide6.QtGui import QColor, QPainter, QPaintEvent, QPalette, QPen
+from PySide6.QtCore import QEvent, QRectF, Qt, Signal
+from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent, QPalette, QPen
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -24,6 +24,8 @@ _LETTER = re.compile(r"(\w+\))  (.*)", re.DOTALL)
 
 class AnswerRow(QWidget):
     """An answer with a number for each vote. The votes fill the row like bars."""
+
+    clicked = Signal()
 
     def __init__(self, text: str, numbers: Sequence[QWidget], *, is_code: bool) -> None:
         super().__init__()
@@ -71,6 +73,11 @@ class AnswerRow(QWidget):
         super().changeEvent(event)
         if event.type() == QEvent.Type.FontChange:
             self._fit()
+
+    @guarded
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        if event.button() == Qt.MouseButton.LeftButton:
+            self.clicked.emit()
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002

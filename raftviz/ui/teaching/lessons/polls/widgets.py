@@ -79,9 +79,7 @@ class PollForm(QWidget):
             hands.textChanged.connect(store)
             hands.textChanged.connect(self._show_controls)
             before = [_count_label(first, row, answer, _FIRST)] if first else []
-            answer_row = AnswerRow(answer, [*before, hands], is_code=is_code)
-            set_buddy(answer_row.words, hands)
-            rows.append(answer_row)
+            rows.append(_vote_row(answer, before, hands, is_code=is_code))
             self.hands.append(hands)
         column.addLayout(_grid(rows, columns))
         # If the form is built again in the middle of a vote, the next number must not replace the first one.
@@ -112,6 +110,22 @@ class PollForm(QWidget):
         self.again.setHidden(is_quiet or not self._is_first)
         for hands in self.hands:
             set_style_property(hands, "quiet", is_quiet)
+
+
+def _vote_row(
+    answer: str, before: Sequence[QLabel], hands: NumberInput, *, is_code: bool
+) -> AnswerRow:
+    """Return an answer with its field. A click adds one hand, and a typed number replaces the count."""
+
+    def count_hand() -> None:
+        hands.setValue(min(hands.value() + 1, MOST_HANDS))
+        hands.setFocus()
+        hands.selectAll()
+
+    row = AnswerRow(answer, [*before, hands], is_code=is_code)
+    set_buddy(row.words, hands)
+    row.clicked.connect(count_hand)
+    return row
 
 
 def _grid(rows: Sequence[AnswerRow], columns: int) -> QGridLayout:
