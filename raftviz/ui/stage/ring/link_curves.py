@@ -37,6 +37,9 @@ _ROOM_FOR_WORDS, _ROOM_PER_SERVER = 8.5, 1.0
 _ROOM_FOR_FIVE = 13.0
 """The usual cluster needs a little less, so that it has words beside its tallies in a window of 1280×720."""
 
+_ROOM_FOR_INDEXES = 7.5
+"""Without words, a token still names its entry if neighbors are this far apart."""
+
 _ROOM_FOR_NAMES = 16.5
 """If neighbors are closer, the requests of rivals would cover each other with their long labels."""
 
@@ -164,6 +167,12 @@ def tokens_have_words(plan: RingLayout) -> bool:
     count = 5 if len(plan.servers) in (6, 7) else len(plan.servers)
     room = _ROOM_FOR_FIVE if len(plan.servers) == 5 else _ROOM_FOR_WORDS + _ROOM_PER_SERVER * count
     return count <= 2 or _neighbor_distance(plan, count) >= room
+
+
+def tokens_have_indexes(plan: RingLayout) -> bool:
+    """Return whether a token without words has room for an index, such as “#3”."""
+    count = len(plan.servers)
+    return count <= 5 and _neighbor_distance(plan, 5) >= _ROOM_FOR_INDEXES
 
 
 def has_long_labels(plan: RingLayout) -> bool:

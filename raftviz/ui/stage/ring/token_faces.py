@@ -25,6 +25,7 @@ from raftviz.ui.stage.ring.link_curves import (
     curve_of,
     free_stretch,
     has_long_labels,
+    tokens_have_indexes,
     tokens_have_words,
 )
 from raftviz.ui.stage.ring.message_data import MessageFace, MessageLook, MessageMark, TokenTile
@@ -218,7 +219,14 @@ def _fitting_face(
         if _has_room(plan, curve, face, taken, area):
             return face
     is_small = not tokens_have_words(plan) or (is_narrow and shape == "pre_vote")
-    return token_face(shape, term, words, token_font(plan), is_small=is_small)
+    face = token_face(shape, term, words, token_font(plan), is_small=is_small)
+    if is_small and words.entries and face.tiles and tokens_have_indexes(plan):
+        # One tile is hardly wider than a blank one.
+        text = f"#{words.entries[0].index}{'+' if words.entries[1:] else ''}"
+        wide = ceil(part_width(text, face.font) / 2 + 2)
+        tile = TokenTile(text, first_with_color(words.entries[-1].term))
+        return replace(face, half_w=wide, half_h=ceil(0.75 * face.font), tiles=(tile,))
+    return face
 
 
 @lru_cache(maxsize=256)

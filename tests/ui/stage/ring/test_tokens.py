@@ -12,6 +12,7 @@ from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.details import BASIC_DETAILS
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.stage.ring.link_curves import tokens_have_words
 from raftviz.ui.stage.ring.message_data import TokenTile
 from raftviz.ui.stage.ring.picture import Marks
 from raftviz.ui.stage.ring.tally_places import tally_room
@@ -59,6 +60,15 @@ def said(text):
 )
 def test_messages_say_what_they_are(scenario, words, disk):
     assert words <= said(f"cluster 3 seed=1 disk={disk}\n{scenario}\nrun 120ms")
+
+
+@pytest.mark.parametrize(("later", "text"), [("", "#2"), ("request y=1 to S1\n", "#2+")])
+def test_a_token_without_room_for_words_names_its_entry(later, text):
+    start = f"cluster 5 seed=1\n{LEADER}whiteboard on\nrequest x=1 to S1\n"
+    run = played(f"{start}{later}copy S1 -> S2 but hold request")
+    shown = picture(run.world, size=(490.0, 460.0), text_scale=1.7)
+    assert not tokens_have_words(shown.plan)
+    assert [tile.text for token in shown.tokens for tile in token.face.tiles] == [text]
 
 
 def test_the_heartbeats_for_a_read_say_why_they_are_sent():
