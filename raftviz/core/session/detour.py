@@ -12,14 +12,24 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.session.client_retries import waiting_sentence
 from raftviz.core.session.due_timeouts import awaits_deadline
 from raftviz.core.session.edits import dispatch_together
-from raftviz.core.session.going_on import go_on, standstill
+from raftviz.core.session.going_on import QUIET, go_on, standstill
 from raftviz.core.session.retries import shows_retry
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.session.ways_on import way_on
 from raftviz.core.sim.actions.apply import perform
+from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.actions.types import Action, ExchangeMove, Hold, Release, Timeout, Whiteboard
+from raftviz.core.sim.actions.types import (
+    Action,
+    Delay,
+    Drop,
+    ExchangeMove,
+    Hold,
+    Release,
+    Timeout,
+    Whiteboard,
+)
 from raftviz.core.sim.clients.client_names import ClientPlan
 from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.history import GROUP_SIZE, History, Moment
@@ -28,6 +38,8 @@ from raftviz.core.sim.recorded_position import continuing_history
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.world import World
+
+_MOST_HIDDEN_STEPS = 40
 
 
 class Detour(Session):
@@ -50,6 +62,8 @@ class Detour(Session):
         self._of_slide = moment.secrecy.in_detour
         self.origin, self._start = origin, self.cursor
         self._waiting = [flight.id for flight in _waiting_flights(moment)]
+        self.mishaps = _later_mishaps(moment)
+        """What the slide does to the messages that are in flight. It happens in the copy, too."""
         self._has_gone_on = False
         self.first_count = self.count
         """The number of events before the teacher's first action."""
@@ -64,11 +78,39 @@ class Detour(Session):
     def go_forward(self) -> None:
         """Let Raft take its next step. The messages that have waited for a question travel on."""
         self._has_gone_on = True
+        if self.repeat_mishaps():
+            return
         if releases := self._releases():
             dispatch_together(self, releases)
+        before = _bookings(self.moment)
         go_on(self)
         while not self.at_end and awaits_deadline(self.moment):
             self.step_whole()
+        if self.spoilers.secrecy.precedes_raft:
+            self._pass_hidden_steps(before)
+
+    def _pass_hidden_steps(self, before: list[object]) -> None:
+        """Go on until a log or a client changes, because the class doesn't see elections yet."""
+        for _ in range(_MOST_HIDDEN_STEPS):
+            self.finish_move()
+            if _bookings(self.moment) != before or not go_on(self):
+                break
+
+    def repeat_mishaps(self) -> bool:
+        """Drop, hold or delay the messages as the slide does. Return whether any were still due."""
+        if due := self._due_mishaps():
+            dispatch_together(self, due)
+        return bool(due)
+
+    def _due_mishaps(self) -> tuple[Action, ...]:
+        """Leave out the messages that have arrived, or on which anybody has acted in the copy."""
+        if not (self.mishaps and self.at_end):
+            return ()
+        events = (record.event for record in self.branch.acts(self.first_count, self.count))
+        acts = (event.act for event in events if isinstance(event, ActionPerformed))
+        handled = {act.choice.id for act in acts if isinstance(act, MessageAction)}
+        due = (act for flight_id, act in self.mishaps.items() if flight_id not in handled)
+        return tuple(act for act in due if not act.why_not(self.moment.state))
 
     @property
     def tells_waves(self) -> bool:
@@ -90,9 +132,10 @@ class Detour(Session):
     @property
     def standstill(self) -> str:
         """The text that says who waits, that nothing more happens, and what would go on, or an empty text."""
-        if self._releases() or not (sentence := standstill(self)):
+        if self._releases() or self._due_mishaps() or not (sentence := standstill(self)):
             return ""
         way = way_on(self.moment)
+        sentence = QUIET if self.spoilers.secrecy.precedes_raft else sentence
         return f"{waiting_sentence(self.moment, way.served)} {sentence} {way.sentence}".strip()
 
     def _releases(self) -> tuple[Action, ...]:
@@ -144,7 +187,27 @@ def detour_from(moment: Moment, secrecy: Secrecy) -> Detour:
     session.restore_cursor(Cursor(session.branch, moment.count, moment.time_us))
     session.spoilers.staged = lambda: Staging(is_slide=True)
     session.spoilers.of_story = lambda: secrecy
-    return Detour(session)
+    detour = Detour(session)
+    detour.mishaps = _later_mishaps(moment)
+    return detour
+
+
+def _bookings(moment: Moment) -> list[object]:
+    logs = (host.server.log for host in moment.state.hosts.values())
+    answered = (client.answered for client in moment.state.clients.values())
+    return [*((log.last_index, log.last_term) for log in logs), *answered]
+
+
+def _later_mishaps(moment: Moment) -> dict[int, Action]:
+    """Return the first later drop, hold or delay of each message in flight, unless a question is near."""
+    mishaps: dict[int, Action] = {}
+    if moment.history.is_recording or moment.secrecy.hides_conclusions:
+        return mishaps
+    for record in moment.branch.acts(moment.count, len(moment.branch)):  # The newest comes first.
+        act = record.event.act if isinstance(record.event, ActionPerformed) else None
+        if isinstance(act, Drop | Hold | Delay) and act.choice.id in moment.state.flights:
+            mishaps[act.choice.id] = act
+    return mishaps
 
 
 def _waiting_flights(moment: Moment) -> list[Flight]:

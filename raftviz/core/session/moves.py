@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import attrs
 
 from raftviz.core.sim.actions.messages import without_message_id
-from raftviz.core.sim.actions.types import Action, Whiteboard
-from raftviz.core.sim.events import ActionPerformed
+from raftviz.core.sim.actions.types import Action, Drop, Whiteboard
+from raftviz.core.sim.events import ActionPerformed, Lost
 from raftviz.core.sim.history import Branch, Moment, Record, State
 from raftviz.core.sim.whiteboard import is_at_rest
 from raftviz.core.sim.world import World
@@ -53,6 +53,18 @@ def actions_until(moment: Moment) -> list[tuple[int, Action]]:
         for record in reversed([*moment.branch.acts(0, moment.count)])
         if isinstance(record.event, ActionPerformed)
     ]
+
+
+def drops_until(branch: Branch, count: int) -> list[int]:
+    """Return the events in which messages were dropped one after the other, directly before a position."""
+    losses = []
+    while count >= 2 and isinstance(branch[count - 1].event, Lost):
+        cause = branch[count - 2].event
+        if not (isinstance(cause, ActionPerformed) and isinstance(cause.act, Drop)):
+            break
+        losses.append(count - 1)
+        count -= 2
+    return losses[::-1]
 
 
 def last_move(moment: Moment) -> PlayedMove | None:

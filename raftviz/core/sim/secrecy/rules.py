@@ -20,6 +20,11 @@ _TOLD_BY_VOTES: Details = frozenset({"voted_for", "roles", "other_servers"})
 
 _RESULTS: Details = frozenset({"votes", "commits"})
 
+_RAFT: Details = frozenset({"roles", "terms", "commits"})
+"""A slide that hides all of these comes before Raft is introduced."""
+
+_RAFT_IDEAS: Ideas = frozenset({"terms", "log_checks", "commits"})
+
 
 @attrs.frozen
 class Viewpoint:
@@ -420,12 +425,15 @@ class Secrecy:
     @property
     def in_detour(self) -> "Secrecy":
         """This secrecy in a copy of the run, in which a teacher can act on each server."""
-        return attrs.evolve(self.with_viewpoint(None), unmarked_servers=frozenset())
+        untaught = self.untaught | _RAFT_IDEAS if self.withheld >= _RAFT else self.untaught
+        return attrs.evolve(
+            self.with_viewpoint(None), unmarked_servers=frozenset(), untaught=untaught
+        )
 
     @property
     def with_results(self) -> "Secrecy":
         """This secrecy in a what-if, whose sentences tell who wins and what is committed."""
-        results = frozenset() if self.precedes_raft else _RESULTS
+        results = frozenset() if self.precedes_raft or self.withheld >= _RAFT else _RESULTS
         return attrs.evolve(
             self,
             phase=_FREE,

@@ -120,21 +120,27 @@ def _start_of(sent: PastMessage) -> Moment:
 def losable_messages(now: Moment, first: int, end: Moment) -> list[PastMessage]:
     """Return one message of each kind for each link, with those first that the class most likely means.
 
-    The slide shows the events from ``first`` to ``end``.
+    The slide shows the events from ``first`` to ``end``. Earlier messages count only while they are in flight.
     """
 
     def distance(sent: PastMessage) -> tuple[int, ...]:
         flight = sent.flight
         is_flying = flight.id in now.state.flights
         ahead = flight.cause - now.count
-        return not is_flying, flight.cause < first, ahead >= 0, abs(ahead)
+        return not is_flying, ahead >= 0, abs(ahead)
 
     last = min(end.count, now.count + _MOST_EVENTS)
     found = sorted(_sent(end, max(0, now.count - _MOST_EVENTS), last), key=distance)
     by_title: dict[str, PastMessage] = {}
     for sent in found:
-        by_title.setdefault(sent.title, sent)
+        if sent.flight.cause >= first or _is_in_flight_after(sent, first):
+            by_title.setdefault(sent.title, sent)
     return [*by_title.values()]
+
+
+def _is_in_flight_after(sent: PastMessage, count: int) -> bool:
+    ending = sent.end.branch.ending_of(sent.flight.id)
+    return ending is None or ending >= min(count, sent.end.count)
 
 
 def _sent(end: Moment, first: int, last: int) -> Iterator[PastMessage]:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.core.session.moves import drops_until
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.messages import faint_messages, lost_message, subject_messages
 from raftviz.ui.stage.model.ring import ring_occupants, ring_state
@@ -52,9 +53,12 @@ class RingPictures:
             plan = layout_of(ring.occupants, size, text_scale)
             traffic = self._tracker.traffic(frame.state, has_words=plan.has_labels)
             trajectories = self._planner.trajectories(plan, traffic)
+            moment = frame.state.moment
+            # A teacher sets up several drops before anything else happens.
+            drops = drops_until(moment.branch, moment.count) if moment.staging.is_slide else ()
             lost = [
                 message
-                for number in frame.subject.losses or (frame.subject.number,)
+                for number in sorted({*drops, *(frame.subject.losses or (frame.subject.number,))})
                 if (message := lost_message(frame.state, number, has_words=plan.has_labels))
             ]
             faint = faint_messages(frame.state, frame.subject) if plan.has_labels else set()

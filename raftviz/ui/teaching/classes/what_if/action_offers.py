@@ -1,16 +1,19 @@
-"""Offers the actions of the bar to the search, which finds a server by its name or its role."""
+"""Offers the actions of the bar in *What if…*. Its search finds a server by its name or its role."""
 
 from functools import partial
 
 from raftviz.core.offers.listing import offers_for
 from raftviz.core.offers.offer import Offer, possible
 from raftviz.core.session.selection import PickedServer
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.server import Follower, Leader
 from raftviz.ui.teaching.classes.what_if.detours import Detours
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
+
+CRASH = "Crash a server"
 
 
 def action_offers(detours: Detours, secrecy: Secrecy) -> list[WhatIfOffer]:
@@ -31,6 +34,19 @@ def action_offers(detours: Detours, secrecy: Secrecy) -> list[WhatIfOffer]:
         WhatIfOffer(name, partial(choices, thing), is_group=True)
         for name, thing in ((CLUSTER, None), *servers)
     ]
+
+
+def crash_offer(detours: Detours, moment: Moment, *, is_possible: bool) -> WhatIfOffer:
+    """Offer each server under its own digit. During a decision, the list doesn't reveal who has crashed."""
+    servers = [
+        WhatIfOffer(
+            moment.naming.name(server),
+            partial(detours.perform, Crash(server)),
+            is_possible=host.is_up or moment.secrecy.hides_cluster,
+        )
+        for server, host in moment.state.hosts.items()
+    ]
+    return WhatIfOffer(CRASH, lambda: servers, is_possible=is_possible, is_group=True)
 
 
 def _role(moment: Moment, server: int, secrecy: Secrecy) -> str:

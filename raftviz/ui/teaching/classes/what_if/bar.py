@@ -24,14 +24,14 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.action_offers import action_offers
+from raftviz.ui.teaching.classes.what_if.action_offers import CRASH, action_offers, crash_offer
 from raftviz.ui.teaching.classes.what_if.another_rule import another_rule, usual_rules
 from raftviz.ui.teaching.classes.what_if.button_line import ButtonLine, DigitButton
 from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
 from raftviz.ui.teaching.classes.what_if.detours import BACK, Detours, Topic
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.classes.what_if.offer_search import OfferSearch
-from raftviz.ui.teaching.classes.what_if.other_answer import other_answer
+from raftviz.ui.teaching.classes.what_if.other_answer import other_answer, try_clicked_answer
 from raftviz.ui.teaching.classes.what_if.other_runs import (
     lost_message,
     other_size,
@@ -41,6 +41,7 @@ from raftviz.ui.teaching.classes.what_if.other_runs import (
 from raftviz.ui.teaching.classes.what_if.pointing import CLUSTER
 from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
 from raftviz.ui.teaching.classes.wrong_answer import wrong_answer_on_request
+from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 VOTE_IS_OPEN = "The poll is still open. To try something, press / first."
 MORE, WRONG_ANSWER = "More…", "Show a wrong answer"
@@ -113,6 +114,7 @@ class WhatIfBar(QWidget):
         self._column = column_layout(self, self.line, margins=0, spacing=2)
         detours.choice_wanted.connect(self._offer_questions)
         detours.offers_wanted.connect(self._offer)
+        context.get(LessonController).audience.answer_clicked.connect(self._try_answer)
         for moved in (
             context.controller.state_changed,
             pointer.changed,
@@ -249,7 +251,8 @@ class WhatIfBar(QWidget):
 
     def _searched(self) -> list[WhatIfOffer]:
         """Return the slides and the questions. The search also has room for all usual rules and actions."""
-        questions = self._questions()
+        # The actions include each crash.
+        questions = [offer for offer in self._questions() if offer.name != CRASH]
         if questions:
             questions.append(usual_rules(self._detours))
             if not shows_sliders(self._show):
@@ -263,6 +266,8 @@ class WhatIfBar(QWidget):
             return []
         asks = lost_message, another_rule, other_size, prepared_stories
         offers = [ask(context, show) for ask in asks]
+        moment = self._controller.session.moment
+        offers.append(crash_offer(self._detours, moment, is_possible=not shows_sliders(show)))
         if answer := other_answer(show):
             offers.append(answer)
         return offers
@@ -277,6 +282,11 @@ class WhatIfBar(QWidget):
             card.finished.connect(self._end_choice)
             self._show_choices(card)
             self._modes.enter(Mode(BACK, lambda: self.choices is card, self._return), has_hint=True)
+
+    @guarded
+    def _try_answer(self, value: float) -> None:
+        if self._is_used and self._detours.is_presented():
+            try_clicked_answer(self._show, value)
 
     def _return(self) -> None:
         """Close the choices. An experiment stays, unless it is a mere copy of the slide."""

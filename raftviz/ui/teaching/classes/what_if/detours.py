@@ -13,7 +13,7 @@ from raftviz.core.analysis.answers import PositionAnswers, possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.explain.wordings.answer_text import election_forecast, safety_forecast
 from raftviz.core.session.detour import Detour
-from raftviz.core.session.moves import is_within_move
+from raftviz.core.session.moves import drops_until, is_within_move
 from raftviz.core.session.refusal import refusal_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -37,6 +37,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 BACK = "Back to the slide"
 SAFEGUARD_OFF, RULE_CHANGED = "A safeguard is off", "A rule has been changed"
 SIMULATED = "Simulated servers take over from the recording. Any messages in flight are dropped."
+SEVERAL_LOST, SEVERAL_DROPPED = "What if {} messages get lost?", "{} messages were dropped."
 
 _MOVE_MS = 2_500
 """How long the class sees each move while Raft goes on by itself on the whiteboard."""
@@ -107,6 +108,7 @@ class Detours(QObject):
         self._lessons = context.get(LessonController)
         self.player = StoryPlayer(context, self)
         self._title = ""
+        self._is_about_loss = False
         self.revealed: frozenset[Topic] = frozenset()
         self.answers: PositionAnswers | None = None
         self._solved: object = None
@@ -142,7 +144,19 @@ class Detours(QObject):
     @property
     def title(self) -> str:
         """The question that replaces the slide's title, or an empty text."""
+        if self._is_about_loss and (count := self._first_drops) > 1:
+            return SEVERAL_LOST.format(count)
         return self._title if self.current else ""
+
+    @property
+    def _first_drops(self) -> int:
+        """How many messages the teacher has dropped in a row at the start of the detour."""
+        if not isinstance(detour := self.current, Detour):
+            return 0
+        branch, end = detour.branch, detour.first_count
+        while end + 2 <= detour.count and drops_until(branch, end + 2):
+            end += 2
+        return sum(branch[at].ended not in detour.mishaps for at in drops_until(branch, end))
 
     @property
     def is_untouched(self) -> bool:
@@ -205,7 +219,9 @@ class Detours(QObject):
         self.show(Detour(controller.session), self.title, generated_caption(note))
         controller.select(selected)
 
-    def show(self, session: Session, title: str, sentence: Text = "") -> None:
+    def show(
+        self, session: Session, title: str, sentence: Text = "", *, is_about_loss: bool = False
+    ) -> None:
         """Show another session instead of the slide or the current detour. An action removes the sentence."""
         controller = self._controller
         session.playback.speed = controller.session.playback.speed
@@ -214,6 +230,7 @@ class Detours(QObject):
             self.leaving_slide.emit()
             self._origin = controller.session
         self._shown, self._title, self.revealed, self._solved = session, title, frozenset(), None
+        self._is_about_loss = is_about_loss
         self._solver.stop()
         self.answers = self._way_back = None
         controller.show_aside(session)
@@ -282,7 +299,7 @@ class Detours(QObject):
         way_back = self._way_back
         if way_back is None or self._shown is None or not self.can_resume:
             return False
-        self.show(self._shown, self._title, way_back.sentence)
+        self.show(self._shown, self._title, way_back.sentence, is_about_loss=self._is_about_loss)
         self.revealed = way_back.revealed
         self._follow()
         return True
@@ -347,6 +364,9 @@ class Detours(QObject):
             return
         self.begin()
         self._controller.dispatch(act, after=after)
+        session = self._controller.session
+        if (count := len(drops_until(session.branch, session.count))) > 1 and not self.revealed:
+            self._controller.show_given_caption(generated_caption(SEVERAL_DROPPED.format(count)))
 
     def toggle_clock(self) -> None:
         """Let Raft go on by itself, or pause it."""
@@ -354,6 +374,8 @@ class Detours(QObject):
             self.begin()
         if self.story or not self._controller.session.is_on_whiteboard:
             self._clear_sentence()
+            if isinstance(detour := self.current, Detour) and not self.is_playing:
+                self._controller.travel(detour.repeat_mishaps)
             self._controller.toggle()
         elif self.is_going_on:
             self.pause()

@@ -69,11 +69,9 @@ class MessageFields(QLabel):
         texts = [(escape(name), f"<b>{escape(value)}</b>") for name, value in cells]
         texts[0] = f"<b>{texts[0][0]}</b>", texts[0][1]
         is_column = 2 * room.height() > room.width()
-        start = (
-            f"<td align={'left' if is_column else 'center'} style='padding: 0 {points / 2:.0f}px'>"
-        )
+        start = f"<td align={'left' if is_column else 'center'}>"
         rows = texts if is_column else zip(*texts, strict=True)
-        lines = ("".join(f"{start}{text}</td>" for text in row) for row in rows)
+        lines = ("".join(f"{start}&nbsp;{text}&ensp;</td>" for text in row) for row in rows)
         set_html(
             self, f"<table align=center cellspacing=0><tr>{'</tr><tr>'.join(lines)}</tr></table>"
         )

@@ -31,6 +31,15 @@ def other_answer(show: SlideShow) -> WhatIfOffer | None:
     return WhatIfOffer(title, only, is_possible=bool(offers) or not asked.is_open)
 
 
+def try_clicked_answer(show: SlideShow, value: float) -> None:
+    """After the class has seen the right answer, show what a wrong one leads to."""
+    asked = asked_question(show.visible_slide)
+    if asked and not asked.is_open and value in asked.wrong_answers:
+        show.pointer.end()
+        show.detours.pause_for_choice()
+        _try_answer(show, asked, value)
+
+
 def _try_answer(show: SlideShow, asked: ClassQuestion, value: float) -> None:
     detours, slide, title = show.detours, asked.slide, asked.what_if(value)
     if asked.can_follow(value):

@@ -29,7 +29,7 @@ from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.vote_stories import story_details
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 
-NO_MESSAGE = "No messages have been sent yet, so there's nothing to lose."
+NO_MESSAGE = "No messages have been sent on this slide yet, so there's nothing to lose."
 GOING_BACK = "Let's go back in time."
 FROM_THE_START = (
     "Let's go back to the start of the timeline and leave out the later requests and faults."
@@ -74,9 +74,11 @@ def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]
     For sliders, the position is the start of their timeline.
     """
     slide, now = show.shown, context.controller.session.moment
-    if slide is None or slide.session.history is not now.history:
+    # A copy of the slide has its past, but a fresh cluster doesn't.
+    if slide is None or slide.session.history.start is not now.history.start:
         return now, 0, now
-    if slide.run and (story := slide.run.current.study):
+    is_slide = slide.session.history is now.history
+    if is_slide and slide.run and (story := slide.run.current.study):
         result = run_study(story, slide.run.current.slider_positions or story.start)
         start, end = (
             Moment(result.history, result.branch, result.branch.count_at(time_us), time_us)
@@ -84,8 +86,8 @@ def _stretch(context: AppContext, show: SlideShow) -> tuple[Moment, int, Moment]
         )
         return start, start.count, end
     first = slide.stops[0].cursor
-    move = last_move(Moment(now.history, first.branch, first.count, int(first.time_us)))
-    return now, move.first if move else first.count, now
+    move = last_move(Moment(slide.session.history, first.branch, first.count, int(first.time_us)))
+    return now, min(move.first if move else first.count, now.count), now
 
 
 def _message_offers(context: AppContext, show: SlideShow) -> list[WhatIfOffer]:
@@ -110,7 +112,7 @@ def _lose(context: AppContext, show: SlideShow, sent: PastMessage, now: Moment) 
     needed: tuple[Detail, ...] = ("heartbeats",) if sent.is_about_heartbeat else ()
     is_flying = sent.flight.id in now.state.flights
     detour = detour_from(now if is_flying else sent.on_its_way(), _secrecy(context, show, *needed))
-    show.detours.show(detour, f"What if {sent.words} gets lost?")
+    show.detours.show(detour, f"What if {sent.words} gets lost?", is_about_loss=True)
     show.detours.perform(Drop(selector_of(sent.flight)))
     if sent.flight.cause < now.count and not is_flying:
         loss = f"{GOING_BACK} {capitalized(sent.words)} gets lost."

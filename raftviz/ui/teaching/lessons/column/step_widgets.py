@@ -174,11 +174,11 @@ class StepWidgets:
         answer = None if text.question is None else step.answers.get(text.question)
         truth = answer.correct.value if answer and answer.is_revealed else None
         right = [value for value in answers if question.is_part_of(value, truth)]
-        card.add(
-            PollResult(
-                answers, Poll(()), self.theme, right, is_code=text.hides_picture, on_slide=True
-            )
+        result = PollResult(
+            answers, Poll(()), self.theme, right, is_code=text.hides_picture, on_slide=True
         )
+        result.clicked.connect(self._lessons.audience.answer_clicked)
+        card.add(result)
         return SlideColumn([*texts, *sliders], [card])
 
     def _slide_texts(self, run: LessonRun | None, text: SlideText) -> list[QWidget]:

@@ -15,6 +15,8 @@ class Audience(QObject):
 
     changed = Signal()
     """Emitted when a setting has changed, or when a second vote begins."""
+    answer_clicked = Signal(float)
+    """Emitted with the value of an answer that the teacher has clicked after a poll."""
     slide_text_changed = Signal()
     event_told = Signal()
     """Emitted when ``event_sentence`` has changed."""

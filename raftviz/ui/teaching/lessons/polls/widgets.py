@@ -1,9 +1,10 @@
 """The form in which a teacher enters the votes of a class, and the bars with their result."""
 
 from collections.abc import Collection, Mapping, Sequence
+from functools import partial
 from math import ceil
 
-from PySide6.QtCore import QSize, Qt
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
@@ -175,6 +176,9 @@ class PollResult(QWidget):
     If the class voted twice, the results of both votes are side by side.
     """
 
+    clicked = Signal(float)
+    """Emitted with the value of an answer."""
+
     def __init__(
         self,
         answers: Mapping[float, str],
@@ -196,6 +200,7 @@ class PollResult(QWidget):
             shares = [vote.share(at) for vote in votes.values() if any(vote.hands)]
             row, is_right = AnswerRow(answer, counts, is_code=is_code), value in right
             row.show_result(theme, shares or [float(is_right)], is_right=is_right)
+            row.clicked.connect(partial(self.clicked.emit, value))
             self.rows.append(row)
         column.addLayout(_grid(self.rows, columns))
         note = "first and second votes" if poll.first else note

@@ -186,6 +186,7 @@ class PredictCard(QuestionCard):
         self.result = PollResult(
             answers, poll, self._theme, right, is_code=is_code, on_slide=on_slide, note=note
         )
+        self.result.clicked.connect(self._lessons.audience.answer_clicked)
         self.marked.append(self.result)
         self.add(self.result)
 
