@@ -339,7 +339,7 @@ class TestIncludedPlans:
         resize(person, 1366, 768)
         faults_by_stop = {}
         for _ in range(300):
-            text = projected(person), show.stop and show.stop.sentence
+            text = projected(person), show.stop and show.stop.sentence, show.picture
             assert text != before
             if show.is_at_end and show.number + 1 < len(show.slides):
                 show.next_slide()
@@ -353,7 +353,7 @@ class TestIncludedPlans:
                 not in faults_by_stop
             ):
                 faults_by_stop[place] = faults(person)
-            before = projected(person), text[1]  # The size of the stage can change the caption.
+            before = projected(person), *text[1:]  # The size of the stage can change the caption.
             click_remote(person, "PgDown")
             finish_search(show)
             if has_playback_to_skip(person):
