@@ -124,7 +124,7 @@ class TestBeginning:
         assert "slide 26" in button.text()
         button.click()
         assert person.window.presenter.showing
-        assert (show.number, show.stop) == (24, show.shown.stops[1])
+        assert (show.number, show.stop) == (25, show.shown.stops[1])
 
 
 @pytest.mark.usefixtures("one_screen", "shipped")
@@ -368,11 +368,13 @@ class TestIncludedPlans:
         }
 
     @pytest.mark.parametrize(
-        "slide", ["Backup: A follower comes back", "Who can become the leader?"]
+        ("slide", "poll"), [("Backup: A follower comes back", 0), ("Who can become the leader?", 1)]
     )
     @pytest.mark.usefixtures("discards_window")
-    def test_each_move_after_a_wrong_vote_suits_a_hall(self, person: Person, slide: str) -> None:
-        show = present_slide(person, slide)
+    def test_each_move_after_a_wrong_vote_suits_a_hall(
+        self, person: Person, slide: str, poll: int
+    ) -> None:
+        show = present_slide(person, slide, poll)
         resize(person, 1366, 768)
         decide(person, right=30, wrong=80)
         next_stop(person)
