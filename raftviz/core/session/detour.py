@@ -12,7 +12,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.session.client_retries import waiting_sentence
 from raftviz.core.session.due_timeouts import awaits_deadline
 from raftviz.core.session.edits import dispatch_together
-from raftviz.core.session.going_on import QUIET, go_on, standstill
+from raftviz.core.session.going_on import ABOUT_ELECTIONS, go_on, standstill
 from raftviz.core.session.retries import shows_retry
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -38,6 +38,9 @@ from raftviz.core.sim.recorded_position import continuing_history
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import Staging
 from raftviz.core.sim.world import World
+
+LOGS_STAY = "The logs stay as they are until you do something."
+"""Replaces a sentence about elections, which the class doesn't know yet."""
 
 _MOST_HIDDEN_STEPS = 40
 
@@ -135,7 +138,8 @@ class Detour(Session):
         if self._releases() or self._due_mishaps() or not (sentence := standstill(self)):
             return ""
         way = way_on(self.moment)
-        sentence = QUIET if self.spoilers.secrecy.precedes_raft else sentence
+        if self.spoilers.secrecy.precedes_raft and sentence in ABOUT_ELECTIONS:
+            sentence = LOGS_STAY
         return f"{waiting_sentence(self.moment, way.served)} {sentence} {way.sentence}".strip()
 
     def _releases(self) -> tuple[Action, ...]:
@@ -205,9 +209,9 @@ def _later_mishaps(moment: Moment) -> dict[int, Action]:
         return mishaps
     for record in moment.branch.acts(moment.count, len(moment.branch)):  # The newest comes first.
         act = record.event.act if isinstance(record.event, ActionPerformed) else None
-        if isinstance(act, Drop | Hold | Delay) and act.choice.id in moment.state.flights:
+        if isinstance(act, Drop | Hold | Delay) and act.choice.id is not None:
             mishaps[act.choice.id] = act
-    return mishaps
+    return {number: act for number, act in mishaps.items() if number in moment.state.flights}
 
 
 def _waiting_flights(moment: Moment) -> list[Flight]:

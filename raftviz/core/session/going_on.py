@@ -52,6 +52,8 @@ ELECTIONS_IGNORED = "Servers that have a leader ignore these elections, and noth
 REQUESTS_REPEAT = "Later requests don't get a result either, and nothing else happens."
 MESSAGES_REPEAT = "The leader just keeps retrying, and nothing else happens."
 
+ABOUT_ELECTIONS = NO_TIMEOUT, NO_ELECTION, ELECTIONS_REPEAT, ELECTIONS_IGNORED
+
 _FUTILE_ELECTIONS = 20
 """Attempts only repeat if the cluster makes no progress for the time of this number of elections."""
 

@@ -14,7 +14,7 @@ from collections import Counter
 
 from raftviz.core.offers.side_moves import isolate
 from raftviz.core.session import going_on
-from raftviz.core.session.detour import Detour, detour_from
+from raftviz.core.session.detour import LOGS_STAY, Detour, detour_from
 from raftviz.core.session.ways_on import WITH_OPTION
 from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.possible_moves import next_command
@@ -119,9 +119,17 @@ def would_go_on(moment, sentence):
     return True
 
 
+def logs_of(state):
+    return [
+        (host.server.log.last_index, host.server.log.last_term) for host in state.hosts.values()
+    ]
+
+
 def refutation(moment, sentence):
     """Run the clock, and return the change that contradicts the sentence, or an empty text."""
     observe = successes if any(words in sentence for words in REPETITIONS) else contents
+    if LOGS_STAY in sentence:
+        observe = logs_of
     before = observe(moment.state)
     for world in with_clock(moment):
         if observe(world) != before:
