@@ -1,7 +1,7 @@
 """Present a run as a talk: each bookmark begins a chapter, which is a slide that shows the run itself."""
 
 from bisect import bisect_right
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from itertools import pairwise
 
 import attrs
@@ -36,7 +36,7 @@ class Chapter(Slide):
     @property
     def content(self) -> tuple[str, ...]:
         """Tells the chapters of a talk apart."""
-        return self.title, str(self.start.count)
+        return self.title, f"{self.start.count} to {self.end.count}"
 
     def preparing(self) -> Generator[None, None, PreparedSlide]:
         """Find the stops in small steps. The run doesn't move, because it may be showing another chapter."""
@@ -103,6 +103,12 @@ def chapters_of(session: Session) -> list[Chapter]:
         )
         chapters.append(chapter)
     return chapters
+
+
+def whole_talk(chapters: Sequence[Chapter]) -> Chapter:
+    """Return one chapter that spans all of them, so that they can share its layout."""
+    captions = tuple(caption for chapter in chapters for caption in chapter.captions)
+    return attrs.evolve(chapters[0], title="", end=chapters[-1].end, captions=captions)
 
 
 def _before_actions(start: Cursor, earliest: int) -> Cursor:

@@ -39,7 +39,10 @@ class RepeatOffer(QWidget):
 
     def _follow(self) -> None:
         steps = later_steps(self._controller.session)
-        if actions := sum(step.bookmark is None for step in steps):
+        actions = sum(step.bookmark is None for step in steps)
+        if 0 < actions < len(steps):
+            self.button.setText("Keep later actions and bookmarks")
+        elif actions:
             self.button.setText(f"Repeat {counted(actions, 'later action')}")
         elif steps:
             self.button.setText(f"Keep {counted(len(steps), 'later bookmark')}")

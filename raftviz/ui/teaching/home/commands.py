@@ -33,6 +33,11 @@ COMMANDS: tuple[WindowCommand, ...] = (
         lambda c: c.get(HomeController).show_at(CLASSES),
     ),
     WindowCommand(
+        "new-demo", "Prepare a demo", "Lessons", (),
+        "Act out your own talk in a cluster, chapter by chapter, and then present it.",
+        lambda c: c.get(HomeController).start_demo(),
+    ),
+    WindowCommand(
         "welcome-at-start", "Show the home page at startup", "Help", ("Ctrl+Alt+W",),
         "Show the home page each time raftviz starts.",
         _toggle_at_start, checked=lambda c: c.preferences.welcome,

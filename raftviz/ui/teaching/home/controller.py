@@ -10,6 +10,7 @@ from shiboken6 import isValid
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
+from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
 from raftviz.ui.base.activities import (
@@ -51,6 +52,11 @@ STAYING = frozenset((
 
 All other commands leave the page, for example if the user chooses them in the command palette.
 """
+
+HOW_TO_PREPARE = "Click “Add bookmark” to start a chapter, and then act it out. When you're done, click “Present”."
+
+_DEMO_START_US = ms(600)
+"""By now, the first cluster has a leader, and all servers know that its no-op is committed."""
 
 
 class HomeController(QObject):
@@ -307,6 +313,17 @@ class HomeController(QObject):
         self._filing.take(SessionFile(run, is_copy=has_actions))  # No file has these actions.
         if self.page.cluster.plays:
             self._controller.play()
+
+    def start_demo(self) -> None:
+        """Open a paused cluster that already has a leader, and say how it becomes a talk."""
+
+        def start() -> None:
+            session = Session.of_settings(FIRST_CLUSTER)
+            session.advance_to(_DEMO_START_US)
+            self._controller.open(session)
+            self._controller.show_status(HOW_TO_PREPARE)
+
+        self._filing.keep_before(start)
 
     def _start_cluster(self, servers: int) -> None:
         def start() -> None:

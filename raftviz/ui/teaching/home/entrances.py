@@ -29,8 +29,8 @@ ENTRANCES = {
     ),
     TEACH: Entrance(
         "Teach",
-        "Classes, homework and exams",
-        {"": ("class-plans", "set-homework", "grade-homework", "exam")},
+        "Demos, classes, homework, and exams",
+        {"": ("class-plans", "new-demo", "set-homework", "grade-homework", "exam")},
     ),
     MORE: Entrance(
         "More",

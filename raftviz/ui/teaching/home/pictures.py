@@ -143,7 +143,7 @@ _TILES: Sequence[tuple[Motif, tuple[str, ...]]] = (
     (ring(5, 2), ("servers-5", "raft-in-ten-minutes")),
     (ring(7, 3), ("servers-7",)),
     (ring(4, 4, "candidate"), ("new", "add-slide")),
-    (ring(5, 2, crashed=1), ("replace-lost", "what-happened", "record-acts")),
+    (ring(5, 2, crashed=1), ("replace-lost", "what-happened", "record-acts", "new-demo")),
     (ring(5, 0, "follower"), ("new-whiteboard", "new-plan")),
     (logs("1123", "112", "1144"), ("analyze", "import-log", "figure-7")),
     (logs("124", "12", "13", committed=1), ("figure-8", "export-picture")),

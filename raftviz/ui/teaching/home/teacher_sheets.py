@@ -52,7 +52,7 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     files.addStretch(1)
     more = text_button(MORE, "More ›", partial(wanted.sheet.emit, MORE), ENTRANCES[MORE].about)
     more.setProperty("accent", "true")
-    body = row_layout(None, (TileGrid(jobs, narrowest=200, most=2), 2), (card, 1), spacing=GAP)
+    body = row_layout(None, (TileGrid(jobs, narrowest=200, most=3), 3), (card, 1), spacing=GAP)
     add_items(sheet.column, (body, 1), row_layout(None, more, None), None)
     return sheet
 

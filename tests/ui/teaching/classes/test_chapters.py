@@ -8,7 +8,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Restart
 from raftviz.files.scenario_files import read_scenario
 from raftviz.system.generators import result_of
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.classes.chapters import chapters_of
+from raftviz.ui.shell.presenter.mode import HOW_TO_PRESENT
 from tests.ui.teaching.classes.class_window import (
     click_remote,
     next_stop,
@@ -157,3 +159,32 @@ def test_opening_another_run_ends_the_chapters(talk):
 
 def test_a_run_without_bookmarks_is_presented_live(person):
     assert present(person) is None
+
+
+def test_all_chapters_share_one_layout(talk):
+    show = present(talk)
+    first = show.cache.reserved_for(show.slide, talk.session)
+    to_next_chapter(talk)
+    assert first is not None
+    assert show.cache.reserved_for(show.slide, talk.session) is first
+
+
+def test_the_talk_begins_by_naming_its_keys(talk):
+    present(talk)
+    assert talk.window.presenter.prompt.text == native_keys(HOW_TO_PRESENT)
+
+
+def test_a_new_demo_waits_with_a_leader_and_nothing_to_commit(person):
+    person.home("teach")["new-demo"].click()
+    assert not person.session.playback.playing
+    assert person.leader()
+    assert {host.server.commit_index for host in person.state.hosts.values()} == {1}
+
+
+@pytest.mark.parametrize("name", ["figure-8", "figure-8-moves", "partition"])
+def test_a_scenario_is_presented_to_its_end(person, name):
+    person.window.controller.open(Session.of_scenario(read_scenario(name)))
+    show = present(person)
+    for _ in range(60):
+        next_stop(person)
+    assert show.is_at_end
