@@ -12,6 +12,7 @@ from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
+from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.classes.slide_runs import SlideRun
@@ -19,6 +20,8 @@ from raftviz.teaching.classes.stop_choices import StopChoices
 from raftviz.teaching.classes.story_outline import user_actions
 from raftviz.teaching.classes.story_steps import STEP_NAME, outlining, step_sentence
 from raftviz.teaching.lessons.markup.markdown import as_markdown
+
+_REPAIRS = MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE
 
 
 @attrs.frozen(eq=False, kw_only=True)
@@ -49,18 +52,24 @@ class Chapter(Slide):
         return slide
 
     def _finding_counts(self) -> Generator[None, None, list[int]]:
-        """Return the counts of each action, of its results, and of the timeouts that lead to a new leader."""
+        """Return the counts of each action and its results, and of what leads to a win or a repair."""
         session, branch = self.session, self.end.branch
         counts = sorted((yield from outlining(session, self.start, self.end)))
-        latest_timeouts: dict[int, int] = {}
-        timeout_before_step: dict[int, int] = {}
+        timeouts: dict[int, int] = {}
+        rejections: dict[int, int] = {}
+        cause_of_step: dict[int, int] = {}
         for told in session.milestones.between(branch, self.start.count, self.end.count):
-            server = branch[told.number].part
+            record, step = branch[told.number], bisect_right(counts, told.number)
+            server = record.part
             if told.kind is MilestoneKind.CAMPAIGN:
-                latest_timeouts[server] = told.number + 1
-            elif told.kind is MilestoneKind.WIN and server in latest_timeouts:
-                timeout_before_step[bisect_right(counts, told.number)] = latest_timeouts[server]
-        return sorted({*counts, *timeout_before_step.values()})
+                timeouts[server] = told.number + 1
+            elif record.has(REJECT_MISSING, REJECT_MISMATCH):
+                rejections.setdefault(server, told.number + 1)
+            elif told.kind is MilestoneKind.WIN and server in timeouts:
+                cause_of_step[step] = timeouts.pop(server)
+            elif told.kind in _REPAIRS and server in rejections:
+                cause_of_step[step] = rejections.pop(server)
+        return sorted({*counts, *cause_of_step.values()})
 
     def _stop_after(self, count: int) -> Stop:
         cursor = Cursor(self.end.branch, count, self.end.branch.time_at(count))

@@ -70,6 +70,12 @@ def test_a_chapter_stops_at_its_actions_and_their_results():
     assert told.index("crash") < told.index("election") < told.index("won")
 
 
+def test_a_catch_up_stops_at_the_rejection_that_begins_it():
+    missed = 'request "book Bob"\nrun 900ms\ntimeout S2\nrun 100ms\nbookmark "Back"\nrestart S1\nrun 300ms'
+    told = sentences(chapters_of(run_of(TALK + missed))[2])
+    assert "rejected" in told[-2]
+
+
 def test_an_action_at_the_instant_of_a_bookmark_belongs_to_its_chapter():
     assert "crash" not in " ".join(sentences(chapters_of(run_of())[0]))
 

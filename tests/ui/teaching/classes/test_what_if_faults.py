@@ -76,7 +76,7 @@ def request_to(person: Person, server: int):
 
 def test_a_server_crashes_from_the_choices(person: Person, tmp_path: Path) -> None:
     begin(person, tmp_path, ELECTION)
-    ask(person, "Crash a server…", "S2")
+    ask(person, "Crash a server…", "Crash S2")
     assert [host.id for host in person.state.hosts.values() if not host.is_up] == [2]
 
 
@@ -114,7 +114,7 @@ class TestThreeDrops:
 
 
 @pytest.mark.parametrize(
-    "titles", [("Crash a server…", "S2"), ("Lost message…", "RequestVote S4 → S1")]
+    "titles", [("Crash a server…", "Crash S2"), ("Lost message…", "RequestVote S4 → S1")]
 )
 def test_a_request_that_the_slide_drops_does_not_arrive(
     person: Person, tmp_path: Path, titles: tuple[str, ...]
@@ -140,7 +140,7 @@ def test_the_teacher_can_deliver_that_request(person: Person, tmp_path: Path) ->
 
 
 @pytest.mark.parametrize(
-    "titles", [("Crash a server…", "S1"), ("A story…", "All the servers crash and restart")]
+    "titles", [("Crash a server…", "Crash S1"), ("A story…", "All the servers crash and restart")]
 )
 def test_a_slide_before_raft_shows_no_votes_or_commits(
     person: Person, tmp_path: Path, titles: tuple[str, ...]
@@ -155,7 +155,7 @@ def test_a_slide_before_raft_shows_no_votes_or_commits(
 def test_a_hidden_election_takes_no_steps(person: Person, tmp_path: Path) -> None:
     show = begin(person, tmp_path, BOOKING, BEFORE_RAFT)
     show.open(0, -1)
-    ask(person, "Crash a server…", "S1")
+    ask(person, "Crash a server…", "Crash S1")
     show.forward()
     assert QUIET in show.detours.last_words
 

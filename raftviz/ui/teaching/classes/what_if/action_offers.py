@@ -40,7 +40,7 @@ def crash_offer(detours: Detours, moment: Moment, *, is_possible: bool) -> WhatI
     """Offer each server under its own digit. During a decision, the list doesn't reveal who has crashed."""
     servers = [
         WhatIfOffer(
-            moment.naming.name(server),
+            f"Crash {moment.naming.name(server)}",
             partial(detours.perform, Crash(server)),
             is_possible=host.is_up or moment.secrecy.hides_cluster,
         )
