@@ -21,12 +21,14 @@ from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent, version
 _SIZE = (1280, 720)
 
 
-def pointer_faults(sources: Iterable[LessonSource]) -> dict[LessonSource, list[LessonFault]]:
-    """Return the errors in the pointers and facts of lessons that have no other errors."""
+def pointer_faults(
+    sources: Iterable[LessonSource], step: int
+) -> dict[LessonSource, list[LessonFault]]:
+    """Return the errors in the pointers and facts of a step, or of all steps for 0. The lessons have no other errors."""
     window = still_window(Session.of_settings(Settings()), LIGHT, _SIZE)
     window.setUpdatesEnabled(False)
     try:
-        return {source: check_pointers(window, LessonText.read(source)) for source in sources}
+        return {source: check_pointers(window, LessonText.read(source), step) for source in sources}
     finally:
         dispose(window)
 

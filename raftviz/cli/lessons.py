@@ -133,7 +133,8 @@ def list_command(folder: Path | None, *, json_wanted: bool) -> None:
 @click.option(
     "--step",
     type=IntRange(1),
-    help="With --pictures, save only the pictures for this step and skip the warnings and notes.",
+    help="Check the pointers and facts of this step only, and skip the warnings and notes. With --pictures, "
+    "save only this step's pictures.",
 )
 @json_option
 @force_option
@@ -163,10 +164,6 @@ def check(
 
     The exit code is 1 if any file has errors.
     """
-    if step and folder is None:
-        output.exit_with_error(
-            "--step selects which pictures to save, so it needs --pictures FOLDER"
-        )
     sources = _sources_in(files) if files else _shipped_sources()
     names = _linkable_names(sources)
     wrong = {source: check_with_homework(source, names, seeds or 0) for source in sources}
@@ -175,8 +172,9 @@ def check(
         for source in sources
         if not catalog.is_plan(source) and not wrong[source]
     }
+    _check_step(sound, step or 0)
     pictures = _save_pictures(sound, folder, step or 0, wrong) if folder else {}
-    pointed = _pointer_faults([source for source in sound if not wrong[source]])
+    pointed = _pointer_faults([source for source in sound if not wrong[source]], step or 0)
     wrong |= {
         source: [fault for fault in faults if not isinstance(fault, PointerWarning)]
         for source, faults in pointed.items()
@@ -204,6 +202,14 @@ def check(
         click.echo(f"Checked {counted(len(sources), 'file')}, {bad} with errors.")
     if any(wrong.values()):
         sys.exit(1)
+
+
+def _check_step(sound: dict[LessonSource, Lesson], step: int) -> None:
+    for source, lesson in sound.items():
+        if step > len(lesson.steps):
+            output.exit_with_error(
+                f"{source} doesn't have a step {step}. Choose one from 1 to {len(lesson.steps)}."
+            )
 
 
 def _shipped_sources() -> list[LessonSource]:
@@ -263,7 +269,9 @@ def _print_faults(source: LessonSource, faults: list[LessonFault], label: str = 
         click.echo(f"{source}:{fault.line}: {label}{fault.sentence}")
 
 
-def _pointer_faults(sources: list[LessonSource]) -> dict[LessonSource, list[LessonFault]]:
+def _pointer_faults(
+    sources: list[LessonSource], step: int
+) -> dict[LessonSource, list[LessonFault]]:
     """Return the errors in pointers and facts. Lessons without them need no window."""
     pointing = [source for source in sources if LessonText.read(source).has_pointers]
     if not pointing:
@@ -273,7 +281,7 @@ def _pointer_faults(sources: list[LessonSource]) -> dict[LessonSource, list[Less
         return {}
     from raftviz.cli.lesson_pictures import pointer_faults  # noqa: PLC0415 - imports Qt
 
-    return pointer_faults(pointing)
+    return pointer_faults(pointing, step)
 
 
 def _save_pictures(
@@ -286,11 +294,7 @@ def _save_pictures(
     need_libraries()
     from raftviz.cli.lesson_pictures import check_picture_files, saving_pictures  # noqa: PLC0415 - imports Qt
 
-    for source, lesson in sound.items():
-        if step > len(lesson.steps):
-            output.exit_with_error(
-                f"{source} doesn't have a step {step}. Choose one from 1 to {len(lesson.steps)}."
-            )
+    for source in sound:
         check_picture_files(source, folder, step)
     for source in (source for source in wrong if source not in sound):
         reason = "it has errors" if wrong[source] else "it isn't a lesson"

@@ -75,8 +75,17 @@ def test_a_missing_step_is_bad_input(check):
     assert "1 to 2" in output
 
 
-def test_a_step_needs_a_folder():
-    assert run("check", "why-agree", "--step", "1")[0] == 2
+def test_a_missing_step_is_bad_input_without_pictures():
+    assert run("check", "why-agree", "--step", "99")[0] == 2
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("step", "wrong"), [("1", []), ("2", ["entry:8", "entry:9"])])
+def test_only_the_pointers_of_the_chosen_step_are_checked(tmp_path, step, wrong):
+    hint = "```{hint}\nSee [this](entry:9).\n```\n"
+    file = lesson_file(tmp_path, STEPS.replace("the logs", "[the logs](entry:8)") + hint, HEAD)
+    [found] = json.loads(run("check", file, "--step", step, "--json")[1])
+    assert [fault["sentence"].split("“")[1].split("”")[0] for fault in found["faults"]] == wrong
 
 
 def test_a_picture_replaces_no_other_kind_of_file(check, tmp_path):

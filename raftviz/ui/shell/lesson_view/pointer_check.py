@@ -33,12 +33,15 @@ from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
 _LAYOUT_ROUNDS = 3
 
 
-def check_pointers(window: MainWindow, text: LessonText) -> list[LessonFault]:
-    """Return a fault for each thing that is not drawn, and each false fact. The lesson has no other errors."""
+def check_pointers(window: MainWindow, text: LessonText, step: int = 0) -> list[LessonFault]:
+    """Return a fault for each thing that is not drawn, and each false fact. The lesson has no other errors.
+
+    With the number of a ``step``, play only that step, and skip the explored pictures, which lead only to warnings.
+    """
     warnings: list[LessonFault] = []
     for version in versions_of(text).values():
         lesson = version.parse()
-        faults = [*PointerCheck(window, version).play()] if lesson.has_pointers else []
+        faults = [*PointerCheck(window, version).play(step)] if lesson.has_pointers else []
         bug = f" (with the bug {lesson.hidden_variant})" if lesson.candidates else ""
         faults = [attrs.evolve(fault, sentence=fault.sentence + bug) for fault in faults]
         faults.sort(key=lambda fault: fault.line)
@@ -65,17 +68,18 @@ class PointerCheck:
         }
         """The lines of the pointers in hints that have fitted no picture yet."""
 
-    def play(self) -> Iterator[LessonFault]:
-        """Play the lesson, and yield all errors and warnings."""
-        is_solved = False
+    def play(self, step: int) -> Iterator[LessonFault]:
+        """Play the step with this number, or the whole lesson for 0. Yield all errors and warnings."""
+        student, text, is_solved = CuriousStudent(self._window), self._text, False
+        pictures = student.resting_pictures(text, step) if step else student.all_pictures(text)
         try:
-            for picture in CuriousStudent(self._window).all_pictures(self._text):
-                is_solved |= self._run.is_finished
+            for picture in pictures:
+                is_solved |= self._run.current.is_done if step else self._run.is_finished
                 yield from self.faults_at(picture)
         except ScriptError as error:
             yield (PointerWarning if is_solved else LessonFault)(error.line, error.message)
         if is_solved:
-            yield from self.faults_of_hints()
+            yield from self.faults_of_hints(step)
 
     @property
     def _run(self) -> LessonRun:
@@ -97,10 +101,11 @@ class PointerCheck:
             if number == picture.step and self._fits(link):
                 del self._in_hints[number, link]
 
-    def faults_of_hints(self) -> Iterator[LessonFault]:
-        """After the last picture, yield the errors in hints."""
+    def faults_of_hints(self, step: int = 0) -> Iterator[LessonFault]:
+        """After the last picture, yield the errors in the hints of a step, or of all steps for 0."""
         for (number, link), line in self._in_hints.items():
-            yield self._fault(link, f"at any point where step {number} pauses", line)
+            if step in (0, number):
+                yield self._fault(link, f"at any point where step {number} pauses", line)
 
     def _due_links(self, picture: RestingPicture) -> Iterator[tuple[str, bool]]:
         """Yield each link that must hold now, and whether its text has just appeared."""
