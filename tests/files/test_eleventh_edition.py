@@ -128,9 +128,7 @@ class TestProgress:
     @with_progress
     def test_the_same_lessons_and_cases_are_finished(self, work, student):
         finished = stored_meaning.finished_lessons(progress(work, student))
-        # The lesson no longer has the only step that was unfinished.
-        shortened = ["partitions"] if student == "Fay" else []
-        assert finished == sorted([*stored("progress")[student]["finished"], *shortened])
+        assert finished == stored("progress")[student]["finished"]
 
     @with_progress
     def test_the_first_answers_stay(self, work, student):

@@ -32,8 +32,12 @@ SAMPLE_LESSON, SAMPLE_PLAN = "partitions", "three-steps"
 PLACES = stored(EDITION, "places")
 
 CHANGED_STEPS = {
-    "why-agree": {"reading-the-diagram", "reading-the-responses"},
-    "partitions": {"acknowledged-before-the-split", "the-next-commit"},
+    "partitions": {
+        "news-of-a-commit",
+        "the-cut-heals",
+        "acknowledged-before-the-split",
+        "the-next-commit",
+    },
     "clients": {
         "the-same-story-with-sessions",
         "repeat-a-request-yourself",
@@ -42,7 +46,7 @@ CHANGED_STEPS = {
     },
     "snapshots": {"summary-of-snapshots", "a-second-snapshot", "it-really-happened-consul-2019"},
 }
-"""The edition's steps that have been merged or moved, so a place in them has no moves to keep."""
+"""The edition's steps that have been rebuilt or moved, so a place in them has no moves to keep."""
 
 
 def sampled(values, sample):

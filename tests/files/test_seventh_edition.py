@@ -43,7 +43,6 @@ REWRITTEN = {
         "reads-with-read-index",
         "election-timeouts",
         "partitions",
-        "pre-vote-and-check-quorum",
         "what-is-committed",
         "why-raft-is-safe",
         "clients",
@@ -77,6 +76,16 @@ REPLACED_QUESTIONS = {
     ),
 }
 """A question before Fay's step, the question that has replaced it, and the answer that the lesson gives for her."""
+
+LONGER_STEP = {
+    "step": "only-two-links-fail",
+    "answers": {
+        "what-a-leader-does-with-a-higher-term": [2, True],
+        "which-rule-spares-the-election": [0, True],
+        "s5-asks-would-you-vote-for-me-click-every-server-that-should-say-yes": [4, True],
+    },
+}
+"""Eve's step in lesson 15 goes on after her answer today. The lesson answers the changed steps before it."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Eve", "Fay"])
 
@@ -145,7 +154,7 @@ class TestProgress:
     def test_the_same_lessons_are_finished(self, work, student):
         finished = stored_meaning.finished_lessons(progress(work, student))
         # These lessons no longer have the only step that was unfinished.
-        shortened = ["changing-members", "clients", "partitions"] if student == "Fay" else []
+        shortened = ["changing-members", "clients"] if student == "Fay" else []
         assert finished == sorted([*stored("progress")[student]["finished"], *shortened])
 
     @with_progress
@@ -165,6 +174,8 @@ class TestProgress:
             answers = expected["answers"] | {current: [value, True]}
             del answers[former]
             expected = expected | {"answers": answers}
+        if (student, lesson) == ("Eve", "pre-vote-and-check-quorum"):
+            expected = expected | LONGER_STEP
         assert stored_meaning.resumed_work(store, text) == expected
 
 

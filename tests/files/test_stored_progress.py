@@ -33,19 +33,30 @@ from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-_MERGED = {
-    "reading-the-diagram",
-    "the-same-story-with-sessions",
-    "try-it-again",
-    "a-vote-is-a-promise-too",
-}
-
 REBUILT_STEPS = {
     12: {"the-cut-heals"},
-    13: {"the-cut-heals", *_MERGED},
-    14: {"shorter-election-timeouts", "news-of-a-commit", "the-cut-heals", *_MERGED},
+    13: {"the-cut-heals", "the-same-story-with-sessions"},
+    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions"},
 }
 """Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
+
+_ANSWERED = [["answer"], ["reveal"]]
+
+LONGER_STEPS = {
+    (14, "reading-the-responses"): {"step": "reading-the-diagram", "moves": [["play"], ["play"]]},
+    (14, "shorter-election-timeouts"): {"question": "gap-between-two-timeouts"},
+    (14, "try-it-again"): {
+        "question": "s1-counts-a-current-entry",
+        "position": stored(14, "places")["Ned"]["what-is-committed"]["position"],
+    },
+    (14, "the-other-future"): {"step": "try-it-again", "moves": [["play"], *_ANSWERED]},
+    (14, "a-vote-is-a-promise-too"): {
+        "question": "save-the-entry",
+        "position": "13 events, 1 in flight | t1 v1 l1 c0 1 | t1 v1 l0 c0 - | t0 v0 l0 c0 -",
+    },
+    (14, "not-yet"): {"step": "a-vote-is-a-promise-too", "moves": _ANSWERED * 2},
+}
+"""How a place differs today because its step has been merged or has got another question."""
 
 ADDED_STEPS = {edition: {"the-old-leader-tries-again"} for edition in (12, 13, 14)}
 """The steps each edition is missing. They count as finished if a student's place lies after them."""
@@ -191,6 +202,13 @@ def test_a_step_with_another_cluster_keeps_no_progress(work, student):
     assert stored_meaning.resumed_work(progress(work, student), text) is None
 
 
+@pytest.mark.parametrize("edition", [14])
+@pytest.mark.parametrize(("student", "following"), [("Max", "the-cut-heals"), ("Ned", "summary")])
+def test_a_student_who_has_answered_a_rebuilt_step_continues_after_it(work, student, following):
+    text = installed("partitions")
+    assert text.parse().ids.steps[left_step(progress(work, student), text).following] == following
+
+
 @with_places
 def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, student, lesson):
     text, expected = installed(lesson), stored(edition, "places")[student][lesson]
@@ -198,6 +216,7 @@ def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, st
     *steps, last = text.parse().steps
     # Opening a last step without work finishes the lesson, so it has no progress to keep.
     resumable = {step.id for step in steps} | ({last.id} if last.has_work else set())
+    expected = expected | LONGER_STEPS.get((edition, expected["step"]), {})
     if expected["step"] not in resumable - REBUILT_STEPS[edition]:
         assert resumed is None
         return

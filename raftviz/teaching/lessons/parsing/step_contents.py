@@ -14,17 +14,19 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.parsing.directive import read_directive
 from raftviz.teaching.lessons.parsing.editions import as_first_worded, without_explanations
 
+EARLY_ACTION = "{early do}"
+"""The first word of an action that decides the answer to the question before it."""
+
 _IGNORED_LINE = re.compile(
     r"\s*(?:(?:because|guess|id|lesson|shuffle|stop_at|you)\s*[:：]|prepare\s)", re.IGNORECASE
 )
 _SLIDER_LABEL = re.compile(r'^(\s*slider\s[^"“„]*).*', re.IGNORECASE)
 
 
-def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[str]:
-    """Yield the ids of a step's questions, and the words that define its questions, tasks and actions."""
-    yield from (question.id for question in step.predictions)
+def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[list[str]]:
+    """Yield the words that define each of a step's questions, tasks and actions."""
     if step.fix:
-        yield "{fix}"
+        yield ["{fix}"]
     lines = as_first_worded(lesson.data).splitlines()
     end = next((later.line - 1 for later in lesson.steps if later.line > step.line), None)
     affects_answer = False
@@ -39,10 +41,13 @@ def replayed_contents(lesson: Lesson, step: LessonStep) -> Iterator[str]:
         fence = block_parser().parse("\n".join(lines[block.line - 1 : end]))[0]
         directive = read_directive(fence, block.line - 1)
         assert directive is not None  # only directives create such blocks
-        yield "{early do}" if is_early else f"{{{directive.name}}}"
+        words = [EARLY_ACTION if is_early else f"{{{directive.name}}}"]
+        if isinstance(block, Question):
+            words.append(block.id)
         if directive.name == "do":  # Other directives have a sentence here, and no condition.
-            yield from directive.rest.split()
+            words += directive.rest.split()
         for line in directive.lines:
             if not _IGNORED_LINE.match(line):
                 replayed = without_explanations(_SLIDER_LABEL.sub(r"\1", line), directive.name)
-                yield from in_window(replayed).split()
+                words += in_window(replayed).split()
+        yield words

@@ -1,4 +1,4 @@
-"""Carry a student's place over to a changed lesson, if the step and its starting position are the same.
+"""Carry a student's place over to a changed lesson, if the step begins as it did, from the same position.
 
 Progress changes have a meaning only for the former text. So this module replays them there, and repeats them step by
 step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonT
 from raftviz.teaching.lessons.model.evidence import ProgressChange, step_ids
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of
-from raftviz.teaching.lessons.parsing.step_contents import replayed_contents
+from raftviz.teaching.lessons.parsing.step_contents import EARLY_ACTION, replayed_contents
 from raftviz.teaching.lessons.progress.evidence_replay import REPLAY_ERRORS, ChangePlayer
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
@@ -171,10 +171,15 @@ def _with_new_index(change: ProgressChange, former: LessonStep, step: LessonStep
 def _carried(former: LessonRun, way: ProgressChange, lesson: Lesson) -> LessonPlace | None:
     """Return the place in the lesson that equals the end of the former run, or None."""
     left, last = former.current, lesson.ids.step_index(former.current.step.id)
-    if last is None or left.is_solved_by_lesson or former.number < max(former.steps):
+    if last is None or former.number < max(former.steps):
         return None
-    if not _is_unchanged(former.lesson, left, lesson, last):
+    merged = [old for old in former.steps.values() if lesson.ids.step_index(old.step.id) == last]
+    for parts in ([left], merged):
+        if (added := _added_contents(former.lesson, parts, lesson, last)) is not None:
+            break
+    else:
         return None
+    left = _joined(parts)
     if following_step(lesson, former.lesson.ids.steps, left.step.id, ()) is not None:
         return None  # The student would skip a step that has moved to the front.
     run = LessonRun(lesson)
@@ -184,17 +189,43 @@ def _carried(former: LessonRun, way: ProgressChange, lesson: Lesson) -> LessonPl
     if _cluster(former, left.student_start) != _cluster(run, step.student_start):
         return None
     _repeat(left, run)
-    if _cluster(former, left.log.end) != _cluster(run, step.log.end):
+    end, goes_on = step.log.end, bool(added) and left.is_done
+    if goes_on:  # The added actions have already run.
+        count = step.student_start.count + left.log.end.count - left.student_start.count
+        end = attrs.evolve(end, count=min(count, end.count))
+        run.reveals.forget()
+        run.session.restore_cursor(step.position)
+    if _cluster(former, left.log.end) != _cluster(run, end):
         return None
     place = place_of(run)
-    return place and place._replace(way=_shifted(way, left, step), hints=left.hints)
+    if place and not goes_on:
+        place = place._replace(way=_shifted(way, left, step), hints=left.hints)
+    return place
 
 
-def _is_unchanged(former: Lesson, left: StepProgress, lesson: Lesson, number: int) -> bool:
+def _added_contents(
+    former: Lesson, parts: list[StepProgress], lesson: Lesson, number: int
+) -> list[list[str]] | None:
+    """Return what a step has after the contents of these former steps, or None if it can't keep their work."""
     if (former.rules, former.hidden_variant) != (lesson.rules, lesson.hidden_variant):
-        return False
-    contents = [*replayed_contents(lesson, lesson.steps[number])]
-    return contents == [*replayed_contents(former, left.step)]
+        return None
+    old = [words for part in parts for words in replayed_contents(former, part.step)]
+    new = [*replayed_contents(lesson, lesson.steps[number])]
+    added = new[len(old) :]
+    if new[: len(old)] != old or any(part.is_solved_by_lesson for part in parts):
+        return None
+    return None if added and (not old or added[0][0] == EARLY_ACTION) else added
+
+
+def _joined(parts: list[StepProgress]) -> StepProgress:
+    """Return the work on consecutive steps as one step that ``_repeat`` can perform."""
+    return attrs.evolve(
+        parts[-1],
+        first_changes=parts[0].first_changes,
+        student_start=parts[0].student_start,
+        answers=dict(enumerate(answer for part in parts for answer in part.answers.values())),
+        wrong_tries=tuple(wrong_try for part in parts for wrong_try in part.wrong_tries),
+    )
 
 
 def _pass_step(former: LessonRun, run: LessonRun) -> None:
@@ -203,9 +234,7 @@ def _pass_step(former: LessonRun, run: LessonRun) -> None:
     begun = {old.step.id: old for old in former.steps.values()}
     ids = step.step.id, *step.step.former_ids
     if left := next((begun[id_] for id_ in ids if id_ in begun), None):
-        is_own = not left.is_solved_by_lesson and _is_unchanged(
-            former.lesson, left, run.lesson, number
-        )
+        is_own = _added_contents(former.lesson, [left], run.lesson, number) == []
         step.is_skipped = step.is_solved_by_lesson = not is_own
         with suppress(*REPLAY_ERRORS):
             _repeat(left, run)
@@ -220,7 +249,8 @@ def _repeat(left: StepProgress, run: LessonRun) -> None:
         change = _shifted(former_change, left, step)
         if step.is_skipped and change.kind == "answer" and step.question:
             change = change._replace(value=run.questions.correct_answer(step.question).value or 0)
-        player.play(run, [change])
+        if change.kind != "next":  # Merged steps follow each other without it.
+            player.play(run, [change])
     for answer, former_answer in zip(step.answers.values(), left.answers.values(), strict=False):
         answer.by_lesson = step.is_skipped or not former_answer.is_own
         answer.was_warned = former_answer.was_warned

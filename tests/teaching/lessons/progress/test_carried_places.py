@@ -69,6 +69,7 @@ KEPT = {
     "earlier step inherited": LONGER.replace("# First", "# Heir {#heir #first}"),
     "step inherited": LONGER.replace("# Left", "# Heir {#heir #left}"),
     "only the id changed": FIRST + LEFT.replace("# Left", "# Heir {#heir #left}") + LAST,
+    "question appended": FIRST + LEFT + question("Really?") + LAST,
     "question reworded": FIRST + LEFT.replace("And now?", "Now?\nid: and-now") + LAST,
 }
 LOST = {
@@ -76,6 +77,7 @@ LOST = {
     "other question": LONGER.replace("And now?", "Why?"),
     "other start": FIRST + "```{do}\ncrash S1\n```\n" + LEFT + LAST,
     "step removed": FIRST + LAST,
+    "question put first": FIRST + LEFT.replace("A text.\n", question("Really?")) + LAST,
 }
 
 
@@ -125,6 +127,41 @@ def test_a_place_without_its_lesson_is_ignored(student, text):
     ((edition, place),) = student.store.places("own").items()
     student.store.set_place("own", edition, place._replace(text=text))
     assert find_place(student.store, text_of(LONGER)) is None
+
+
+class TestMergedSteps:
+    CRASH = "\nMore text.\n```{do}\ncrash S3\n```\n"
+    ONE, TWO = "# One\n\nA text.\n" + question("First?"), CRASH + question("Second?") + task("S4")
+    MERGED = ONE.replace("# One", "# One {#one #two}") + TWO + LAST
+
+    @pytest.fixture
+    def student(self) -> Student:
+        """A student who has finished the first of two steps with a mistake."""
+        student = Student(text_of(f"{self.ONE}# Two\n{self.TWO}{LAST}").parse())
+        student.answer(0)
+        leave(student)
+        return student
+
+    def test_a_finished_first_half_leads_into_the_second(self, student):
+        resume(student, self.MERGED)
+        step = student.run.current
+        assert [answer.value for answer in step.answers.values()] == [0]
+        assert step.question.id == "second"
+        assert not student.run.session.moment.state.hosts[3].is_up
+
+    def test_the_second_half_keeps_the_work_of_both(self, student):
+        student.run.next()
+        student.answer(1)
+        student.crash(2)
+        leave(student)
+        resume(student, self.MERGED)
+        answers = student.run.current.answers.values()
+        assert [(answer.value, answer.is_own) for answer in answers] == [(0, True), (1, True)]
+        assert not student.run.session.moment.state.hosts[2].is_up
+
+    def test_an_added_action_that_can_change_the_answer_keeps_no_place(self, student):
+        body = self.ONE + "```{do}\ncrash S3\n```\n" + task("S4") + LAST
+        assert find_place(student.store, text_of(body)) is None
 
 
 class TestTries:
