@@ -366,6 +366,12 @@ class Secrecy:
         """Return this secrecy without the details from which students could read an answer."""
         return attrs.evolve(self, details=self.details - details)
 
+    def in_rule_trial(self, telling: Details) -> "Secrecy":
+        """Return this secrecy while students try out a rule, without the details that would identify it."""
+        return attrs.evolve(
+            self.without(telling), withheld=self.withheld | telling, hides_reasoning=True
+        )
+
     def of_case(self, end: int) -> "Secrecy":
         """Return this secrecy while students examine the first ``end`` events for an illegal move."""
         return attrs.evolve(self, case_end=end)

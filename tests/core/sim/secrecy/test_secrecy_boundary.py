@@ -15,7 +15,7 @@ SOURCES = {
 }  # fmt: skip
 """The names that give a secrecy, besides those that end with this word."""
 
-METHODS = {"on_way_to", "without", "known_until", "with_viewpoint", "seen_from"}
+METHODS = {"on_way_to", "without", "known_until", "with_viewpoint", "seen_from", "in_rule_trial"}
 
 
 def is_secrecy(node: ast.AST | None, aliases: set[str]) -> bool:

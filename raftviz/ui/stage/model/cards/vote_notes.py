@@ -80,7 +80,7 @@ def _log_lines(state: StageState, answer: VoteAnswer) -> Lines:
     request, log = answer.request, answer.voter.log
     # After a refusal, the term would read as its reason.
     in_term = (f"in term {request.term}",) if answer.is_granted else ()
-    may_tell = "bugs" not in state.moment.secrecy.withheld
+    may_tell = state.moment.secrecy.may_add("bugs")
     is_changed = may_tell and not answer.rules.votes_like_raft(answer.voter)
     differs = answer.reason is why.REFUSE_VOTE_GOOD_LOG or "exception" in answer.explanation.values
     rule = (CHANGED_RULE,) if differs and is_changed else ()

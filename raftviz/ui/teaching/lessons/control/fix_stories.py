@@ -1,7 +1,5 @@
 """Prepares what the stage shows in a ``{fix}``, and has the words for its outcomes. This module needs no Qt."""
 
-import attrs
-
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
@@ -53,13 +51,7 @@ def run_at_end(
     played: PlayedAttack, home: Session, withheld: Details = frozenset(), *, is_harm: bool = False
 ) -> ContinuationSession:
     """Return a run after its last move, with the other details that the lesson's session ``home`` shows."""
-    known = of_story(home.spoilers.secrecy)
-    secrecy = attrs.evolve(
-        known,
-        details=known.details - withheld,
-        withheld=known.withheld | withheld,
-        hides_reasoning=True,
-    )
+    secrecy = of_story(home.spoilers.secrecy).in_rule_trial(withheld)
     run = ContinuationSession(played.checker, played.stops, played.texts, secrecy)
     run.title = home.title
     if is_harm:
