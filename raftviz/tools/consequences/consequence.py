@@ -218,7 +218,7 @@ class _Teller:
         return self._consequence("none", decided, by_raft, (yours, rafts))
 
     def of_delay(self, delay: GoalDelay, risk: str) -> Consequence:
-        yours, rafts = result_text.of_delay(delay, self._start.world, self._decision.untaught)
+        yours, rafts = result_text.of_delay(delay, self._start.world, self._decision)
         endings = " ".join((*yours, risk)).strip(), rafts
         found = self._consequence("delay", delay.yours, delay.rafts, endings, delay.goal.passenger)
         late, soon = result_text.delay_labels(delay, self._start.world)

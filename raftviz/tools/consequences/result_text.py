@@ -160,17 +160,16 @@ def _is_gone(entry: Entry, server: Server, world: World) -> bool:
     return is_newest and all(other.command != entry.command for other in entries)
 
 
-def of_delay(
-    delay: GoalDelay, start: World, untaught: Ideas = frozenset()
-) -> tuple[list[str], str]:
+def of_delay(delay: GoalDelay, start: World, decision: OpenDecision) -> tuple[list[str], str]:
     """Return the sentences about a delay, and Raft's line. On the whiteboard, they name no time."""
     soon_us = delay.reached_us - start.time_us
     when = "soon after you decide" if soon_us else "right away"
     if soon_us and not start.network.is_whiteboard:
         when = f"after another {_duration(soon_us)}"
-    yours = (
-        _of_missed_goal(delay, start, untaught) if delay.is_missed else _of_recovery(delay, start)
-    )
+    if delay.is_missed:
+        yours = _of_missed_goal(delay, start, decision.untaught)
+    else:
+        yours = _of_recovery(delay, start, decision.server.id)
     return yours, f"{capitalized(delay.goal.who)} {delay.goal.reached} {when}."
 
 
@@ -205,7 +204,7 @@ def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> list[str
     return [line]
 
 
-def _of_recovery(delay: GoalDelay, start: World) -> list[str]:
+def _of_recovery(delay: GoalDelay, start: World, me: int) -> list[str]:
     missed = f"{capitalized(delay.goal.who)} {delay.goal.missed}"
     if delay.waited_us:
         # The times count from the decision. With the clock, a client has already waited before it.
@@ -214,7 +213,8 @@ def _of_recovery(delay: GoalDelay, start: World) -> list[str]:
         leader = leader_of(delay.yours.world.hosts) if delay.goal.is_leader else None
         last_term = max(host.server.current_term for host in start.hosts.values())
         if leader and (term := leader.server.current_term) > last_term:
-            cost += f", until {STANDARD_NAMING.name(leader.id)} wins a new election in term {term}"
+            wins = "you win" if leader.id == me else f"{STANDARD_NAMING.name(leader.id)} wins"
+            cost += f", until {wins} a new election in term {term}"
     elif delay.messages:
         cost = f"until the network delivers {counted(delay.messages, 'more message')}"
     else:

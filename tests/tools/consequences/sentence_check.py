@@ -555,7 +555,7 @@ def fits_snapshot(run):
     return not {*run.servers[run.me].log} & {*run.decision.server.log}
 
 
-COST = " (?:for [^ ]+ [^ ]+|for another .*|until the network delivers .*|until an unnecessary disk write finishes)"
+COST = " (?:for [^ ]+ [^ ]+|for another [^ ]+ [^ ]+|until the network delivers .*|until an unnecessary disk write finishes)"
 IN_TIME = " (?:after .*|soon after you decide|right away)"
 
 
@@ -568,6 +568,26 @@ def has_leader(run):
         host.is_up and isinstance(host.server.role, Leader) and host.server.current_term >= term
         for host in hosts
     )
+
+
+@says("The cluster has no leader for (?:another )?<words>, until <server> wins? a new election in term <number>")  # fmt: skip
+def has_new_leader(run, wait, server, term):
+    """A server that wins a term that the student's server has already left doesn't end the wait."""
+    start_us, own_term = run.records[0].time_us, run.at_first(run.me).current_term
+    for record in run.records:
+        if isinstance(getattr(record.event, "act", None), acts.Whiteboard):
+            start_us = record.time_us
+        if not isinstance(record.before, Host):
+            continue
+        old, new = record.before.server, record.after.server
+        own_term = new.current_term if new.id == run.me else own_term
+        if type(old.role) is not Leader is type(new.role) and new.current_term >= own_term:
+            number, unit = wait.split()
+            unit_us, error_us = (1000, 1000) if unit == "ms" else (1_000_000, 50_000)
+            is_on_time = abs(float(number) * unit_us - (record.time_us - start_us)) <= error_us
+            is_new = all(run.at_first(other).current_term < term for other in run.servers)
+            return is_on_time and is_new and (new.id, new.current_term) == (server, term)
+    return False
 
 
 @says("In the end, the cluster has no leader")

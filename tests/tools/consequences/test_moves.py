@@ -97,7 +97,8 @@ def test_after_a_win_the_cluster_is_not_said_to_still_have_no_leader():
     future.run(100_000)
     future.begin(acts.Crash(1))
     goal = ClusterGoal("the cluster", "has a leader", "has no leader", bool, is_leader=True)
-    ending, _ = of_delay(GoalDelay(goal, future, future, 0, is_missed=True), start.world)
+    *_, (_, decision) = decisions_in(board(WRITTEN))
+    ending, _ = of_delay(GoalDelay(goal, future, future, 0, is_missed=True), start.world, decision)
     assert ending == ["In the end, the cluster has no leader."]
 
 
