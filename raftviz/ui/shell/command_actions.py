@@ -1,7 +1,5 @@
 """Creates the menu entries of all commands, and disables entries whose commands cannot run."""
 
-from functools import cache
-
 from PySide6.QtGui import QAction, QKeySequence
 from PySide6.QtWidgets import QMainWindow
 
@@ -43,7 +41,6 @@ def _create_action(command: WindowCommand, window: QMainWindow) -> QAction:
     return action
 
 
-@cache
 def _tooltip(command: WindowCommand, now: str = "") -> str:
     """Return the tooltip of a command: its description and its keyboard shortcuts.
 

@@ -113,6 +113,11 @@ def test_only_three_commands_move_to_the_application_menu(window: QMainWindow) -
     }
 
 
+def test_tooltips_show_the_keys_of_the_system(system: str, window: QMainWindow) -> None:
+    shown = "⌘Z" if system == "macos" else "Ctrl+Z"
+    assert shown in create_actions(window)["undo"].toolTip()
+
+
 @pytest.mark.slow
 def test_a_popup_replaces_the_menu_bar_of_macos(
     person: Person, monkeypatch: pytest.MonkeyPatch
@@ -165,7 +170,8 @@ def test_lessons_and_guides_show_the_keys_of_macos() -> None:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("macos")
-def test_the_hints_of_a_lesson_show_the_keys_of_macos(person: Person) -> None:
+def test_the_hints_of_a_lesson_show_the_keys_of_macos(person_with_own_window: Person) -> None:
+    person = person_with_own_window  # A shared window would keep these keys in its tooltips.
     person.window.lessons.open(str(shipped_folder() / "40-changing-members-and-leaders.md"))
     person.window.lessons.steps.go(6)
     person.window.lessons.tasks.open_hint()
