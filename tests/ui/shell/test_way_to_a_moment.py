@@ -153,8 +153,10 @@ def check_caption(window: MainWindow, parent: QWidget) -> None:
 
 
 def check_selection(window: MainWindow, parent: QWidget) -> None:
+    """A question keeps its row while it applies, so the new view starts from the window's rows."""
     shown, fresh = window.panels["inspector"].view, SelectionView(window.context)
     fresh.setParent(parent)
+    fresh.page.show_questions([*shown.page.questions.questions])
     fresh.show_seen(seen=True)
     while any(view.answers and view.answers._solver.isActive() for view in (shown, fresh)):
         QApplication.processEvents()
