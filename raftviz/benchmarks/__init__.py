@@ -10,6 +10,7 @@ DEFAULT_BENCHMARKS = (
     "simulation",
     "frame",
     "startup",
+    "terminal",
     "history",
     "exhaustive",
     "linearizability",

@@ -130,7 +130,11 @@ def install_project(clone: Path, goal: Goal, lock: BinaryIO) -> None:
     options += ["--no-user", "--target=", f"--prefix={venv.resolve()}"]
     options += ["--editable", f"{clone}{extra}"]
     log = venv / "set-up.log"
-    if _run_pip([*pip, "install", *options], log, site_packages(clone), lock) != 0:
+    # pip doesn't compile an editable project, so the first start would. Do it while pip is downloading.
+    compiling = [python, "-P", "-m", "compileall", "-qq", os.fspath(clone / "raftviz")]
+    with subprocess.Popen(compiling, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL):
+        code = _run_pip([*pip, "install", *options], log, site_packages(clone), lock)
+    if code != 0:
         output = log.read_text(encoding="utf-8", errors="replace")
         settings = _run(
             [*pip, "config", "list"], env=pip_environment() | _ALL_SETTINGS_FILES

@@ -1,6 +1,6 @@
 """The commands that users type in a terminal. They read arguments and print; other packages do the work.
 
-Each command is a function with the decorators of the library click, and its docstring is its ``--help``.
+Each command is a function with the decorators of the library click, and has a row in ``command_list``.
 For ``raftviz run split-vote``, click finds the command ``run`` in the group ``main``. The command looks up
 what kind of file the argument names, lets ``raftviz.core`` simulate it, and prints the result.
 If the first word is a file instead of a command, ``main`` opens the window.
@@ -36,6 +36,3 @@ Read ``entry_point`` and ``commands`` first, and then ``runs``, which has a typi
 ``option_types``, ``file_arguments``, ``run_source``, ``output`` and ``exit_codes``. Most other modules have
 the name of their command, such as ``search`` for ``raftviz search``.
 """
-
-CLUSTER_COMMANDS = frozenset(("put", "get", "delete", "status", "members", "replace", "live"))
-"""The commands for real clusters. The module ``live`` contains them, and the other commands do not import it."""

@@ -56,9 +56,7 @@ from raftviz.system.input_errors import ScriptError
 def analyze(
     logs: str, down: tuple[str, ...], max_term: int | None, save: str | None, *, as_json: bool
 ) -> None:
-    """Find out what can happen with a given set of Raft logs.
-
-    The analysis tells you whether Raft can produce these logs, who can win the next election, and
+    """The analysis tells you whether Raft can produce these logs, who can win the next election, and
     which entries can be lost.
 
     LOGS lists the term of each entry in each server's log, as in "1,2,4 | 1,2 | -". A hyphen stands

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import click
 
-from raftviz.cli.option_types import force_option
+from raftviz.cli.option_types import SubcommandGroup, force_option
 from raftviz.cli.output import check_existing, exit_with_error, writing
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.resources import asset_path
@@ -44,9 +44,9 @@ the files in one folder.
 """
 
 
-@click.group()
+@click.group(cls=SubcommandGroup)
 def desktop() -> None:
-    """Add raftviz to the Linux application menu, or remove it."""
+    """This only changes the menu of your own user account."""
     if IS_WINDOWS or IS_MACOS:
         exit_with_error(
             "the “desktop” command only works on Linux. On this system, start raftviz from a terminal."

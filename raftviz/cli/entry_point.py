@@ -4,10 +4,11 @@ If dependencies are missing, it installs them first. So this module imports only
 without the dependencies.
 """
 
+import atexit
+import gc
 import sys
 
 from raftviz import bootstrap
-from raftviz.cli import CLUSTER_COMMANDS
 from raftviz.cli.exit_codes import exit_on_any_error, exit_on_errors_in_qt
 from raftviz.cli.open_window import open_window
 from raftviz.system.garbage_collection import relax_gc
@@ -24,12 +25,9 @@ def main() -> None:
     if code is not None:
         sys.exit(code)
     relax_gc()  # with fewer garbage collections, the following imports are faster
+    atexit.register(gc.freeze)  # Otherwise, Python would look for garbage once more as it ends.
     if len(sys.argv) == 1:
         open_window(None)
-    # The window and the commands for real clusters start faster without the other commands.
-    if sys.argv[1] in CLUSTER_COMMANDS:
-        from raftviz.cli.live import cluster_commands as commands  # noqa: PLC0415 - see above
-    else:
-        from raftviz.cli.commands import main as commands  # noqa: PLC0415 - see above
+    from raftviz.cli.commands import main as commands  # noqa: PLC0415 - needs click
 
     commands.main(prog_name=program())

@@ -15,6 +15,9 @@ from typing import NoReturn
 from raftviz.system.platforms.desktop import NoFontError
 from raftviz.system.platforms.terminal import is_closed_pipe
 
+FAILED = 1
+"""The exit code if a property of Raft was violated, or if a check failed."""
+
 BAD_INPUT = 2
 """The exit code if a command cannot run, for example because of invalid input."""
 

@@ -9,7 +9,7 @@ import click
 
 from raftviz.cli.exit_codes import INTERRUPTED
 from raftviz.cli.file_arguments import FILE_OR_NAME
-from raftviz.cli.option_types import IntRange, jobs_option, json_option
+from raftviz.cli.option_types import IntRange, SubcommandGroup, jobs_option, json_option
 from raftviz.cli.output import exit_on, exit_with_error, print_json
 from raftviz.core.scenario.typed_text import range_ends, whole_number
 from raftviz.files.scenario_files import UnreadableError, path_exists
@@ -60,9 +60,9 @@ def _read_range(text: str) -> failover_trial.TimeoutRange:
     return failover_trial.TimeoutRange(low, high)
 
 
-@click.group()
+@click.group(cls=SubcommandGroup)
 def experiment() -> None:
-    """Simulate many runs and summarize the results."""
+    """To see a command's options, add --help after its name."""
 
 
 @experiment.command("failover")

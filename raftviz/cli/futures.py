@@ -95,9 +95,7 @@ def futures_command(
     fresh_timers: bool,
     json_wanted: bool,
 ) -> None:
-    """Continue a run many times and count the different outcomes.
-
-    RUN is a scenario, session, shared page, lesson, or class plan. It can be a file or the name of
+    """RUN is a scenario, session, shared page, lesson, or class plan. It can be a file or the name of
     a built-in scenario or lesson. A future is one way the run could continue. All futures start at
     the same point, but each one uses different random numbers. If the run has actions after the
     time you set with --at, the futures leave those actions out.

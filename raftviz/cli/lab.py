@@ -37,9 +37,9 @@ _HOW_TO_WATCH = """
 To watch a rule fail, add “--save FOLDER” to this command and you'll get a recording of each failure."""
 
 
-@click.group()
+@click.group(cls=option_types.SubcommandGroup)
 def lab() -> None:
-    """Write Raft's rules in Python and test your code."""
+    """To see a command's options, add --help after its name."""
 
 
 @lab.command()

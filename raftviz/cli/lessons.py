@@ -12,7 +12,7 @@ from raftviz.cli.exam import exam
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.grades import grades
 from raftviz.cli.open_window import need_libraries, open_lesson
-from raftviz.cli.option_types import FILE, IntRange, force_option, json_option
+from raftviz.cli.option_types import FILE, IntRange, SubcommandGroup, force_option, json_option
 from raftviz.cli.run_source import RunSource
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
@@ -48,9 +48,9 @@ these examples.
 """
 
 
-@click.group()
+@click.group(cls=SubcommandGroup)
 def lessons() -> None:
-    """Work with lessons, exams, and homework."""
+    """To see a command's options, add --help after its name."""
 
 
 lessons.add_command(exam)
@@ -371,7 +371,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
             run = RunSource.of_lesson(source)
             file = output.checked(OutputFile(out, kind, run.files))
             if run.kind is DocumentKind.CLASS_PLAN:
-                plan, prepared = run.prepared_plan(answers=answers)
+                plan, prepared = run.lesson.prepared_plan(answers=answers)
                 parts = list(map(HandoutPart.of_slide, plan.slides, prepared))
                 title, is_brief = plan.title, not plan.has_points
             else:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import click
 
-from raftviz.cli.option_types import IntRange, TypedGroup, json_option
+from raftviz.cli.option_types import IntRange, json_option
 from raftviz.cli.output import exit_on, exit_with_error, print_json
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.settings import MAX_SERVERS
@@ -99,9 +99,7 @@ class _ClusterCommand(click.Command):
 def live(
     path: Path, servers: int | None, options: str | None, source: Path | None, *, no_restart: bool
 ) -> None:
-    """Run a real cluster on this computer.
-
-    Each server is a separate process that stores its data in PATH. If PATH doesn't exist, a new cluster is
+    """Each server is a separate process that stores its data in PATH. If PATH doesn't exist, a new cluster is
     created there. If PATH already contains a cluster, that cluster is restarted.
 
     The cluster runs until you press Ctrl+C, and the exit code is then 0. If all the servers stop on their own,
@@ -196,9 +194,7 @@ def _report_changes(cluster: LiveCluster, leader: int, *, restarts: bool) -> Non
 @click.argument("value")
 @_folder_option
 def put(key: str, value: str, path: Path) -> None:
-    """Set KEY to VALUE in a real cluster.
-
-    Start the cluster with the “live” command first. If KEY already has a value, VALUE replaces the
+    """Start the cluster with the “live” command first. If KEY already has a value, VALUE replaces the
     old value.
 
     If KEY or VALUE starts with two hyphens, add -- before KEY, as in “put --dir PATH -- KEY VALUE”.
@@ -211,10 +207,7 @@ def put(key: str, value: str, path: Path) -> None:
 @click.argument("key")
 @_folder_option
 def get(key: str, path: Path) -> None:
-    """Print the value of KEY in a real cluster.
-
-    The exit code is 1 if KEY has no value.
-    """
+    """The exit code is 1 if KEY has no value."""
     with _client(path) as client:
         value = client.get(key)
     if value is None:
@@ -227,7 +220,7 @@ def get(key: str, path: Path) -> None:
 @click.argument("key")
 @_folder_option
 def delete(key: str, path: Path) -> None:
-    """Delete KEY and its value from a real cluster."""
+    """It isn't an error if KEY has no value."""
     with _client(path) as client:
         client.delete(key)
 
@@ -267,9 +260,7 @@ def _client(path: Path) -> Iterator[BlockingClient]:
 @click.argument("servers", nargs=-1)
 @_folder_option
 def members(servers: tuple[str, ...], path: Path) -> None:
-    """Show or change a real cluster's voting members.
-
-    For example, “members S1 S2 S4” makes those three servers the only voters. Without SERVERS,
+    """For example, “members S1 S2 S4” makes those three servers the only voters. Without SERVERS,
     raftviz prints the current voters.
     """
     with _running_cluster(path) as folder:
@@ -288,9 +279,7 @@ def members(servers: tuple[str, ...], path: Path) -> None:
 @click.argument("server")
 @_folder_option
 def replace(server: str, path: Path) -> None:
-    """Replace a server whose data is missing or damaged.
-
-    The cluster must be running. raftviz removes SERVER from the cluster. Then an empty server with
+    """The cluster must be running. raftviz removes SERVER from the cluster. Then an empty server with
     the same name joins the cluster and gets all the data from the leader.
     """
     with _running_cluster(path) as folder:
@@ -312,9 +301,7 @@ def _numbers_of(folder: Folder, servers: Sequence[str]) -> list[int]:
 @_folder_option
 @json_option
 def status(path: Path, *, json_wanted: bool) -> None:
-    """Show the state of each server in a real cluster.
-
-    The table lists each server's process ID, role, term, and commit index. The “votes” column shows
+    """The table lists each server's process ID, role, term, and commit index. The “votes” column shows
     which servers are voting members. A dash means the value is unknown. For example, the commit
     index can be unknown because a server doesn't store it on disk.
     """
@@ -352,9 +339,3 @@ def status(path: Path, *, json_wanted: bool) -> None:
         click.echo(
             f"The cluster isn't running. Start it with: {terminal_command('live', '--dir', path)}"
         )
-
-
-cluster_commands = TypedGroup(
-    "raftviz", commands=[live, put, get, delete, status, members, replace]
-)
-"""The commands for real clusters, without all other commands."""

@@ -2,6 +2,7 @@
 
 import itertools
 import re
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -91,6 +92,18 @@ jobs_option = click.option(
 )
 
 
+class SubcommandGroup(click.Group):
+    """A command with commands of its own, such as ``raftviz lessons``."""
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
+        """List the commands with their whole summaries. click would cut them off in a narrow terminal."""
+        commands = sorted(self.commands.items())
+        with formatter.section("Commands"):
+            formatter.write_dl(
+                [(name, it.get_short_help_str(sys.maxsize)) for name, it in commands]
+            )
+
+
 class TypedGroup(click.Group):
     """A group of commands whose options can begin with a dash.
 
@@ -118,20 +131,23 @@ class TypedGroup(click.Group):
     @exit_on_any_error(click.UsageError, click.exceptions.Exit)
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Replace the dash before each known option by hyphens. After the word ``--``, there are no options."""
-        options = set(_options_of(self))
         for at, word in enumerate(itertools.takewhile(lambda word: word != "--", args)):
             option = re.sub(f"^[{DASHES}][-{DASHES}]*", "--", word)
-            if typed_text.keyword(option.partition("=")[0]) in options:
+            name = typed_text.keyword(option.partition("=")[0])
+            if option != word and name in _options_of(self, ctx, args[0]):
                 args[at] = option
         return super().parse_args(ctx, args)
 
 
-def _options_of(group: click.Group) -> Iterator[str]:
-    """Yield the names of all options of the commands in a group, such as ``--json``."""
-    for command in group.commands.values():
-        yield from (name for parameter in command.params for name in parameter.opts)
+def _options_of(group: click.Group, ctx: click.Context, chosen: str = "") -> Iterator[str]:
+    """Yield the options of the ``chosen`` command, such as ``--json``. If there's none, yield those of all."""
+    names = group.list_commands(ctx)
+    for name in {typed_text.keyword(chosen)}.intersection(names) or names:
+        command = group.get_command(ctx, name)
+        assert command is not None
+        yield from (option for parameter in command.params for option in parameter.opts)
         if isinstance(command, click.Group):
-            yield from _options_of(command)
+            yield from _options_of(command, ctx)
 
 
 pattern_option = click.option(

@@ -7,10 +7,11 @@ import attrs
 import click
 
 from raftviz.cli.file_arguments import FILE_OR_NAME
+from raftviz.cli.lesson_runs import NoClusterError
 from raftviz.cli.open_window import need_libraries
 from raftviz.cli.option_types import FILE, IntRange, TimeRange, force_option, pattern_option
 from raftviz.cli.output import checked, exit_on, exit_with_error, print_saved, writing
-from raftviz.cli.run_source import NoClusterError, RunSource, step_option
+from raftviz.cli.run_source import RunSource, step_option
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.details import BASIC_DETAILS, DETAIL_TITLES, NAMED_LEVELS, Details
 from raftviz.core.sim.units import ms
@@ -127,10 +128,7 @@ def screenshot(
     layout: str | None,
     level: Details,
 ) -> None:
-    """Save a screenshot of the app as a .png file.
-
-    OUT is the file to create. You don't need a display.
-    """
+    """OUT is the file to create. You don't need a display."""
     if scenario and lesson is not None:
         raise click.UsageError("Use either --session or --lesson, not both.")
     source = None
@@ -257,9 +255,7 @@ class _ExportOptions:
 def export(
     run: tuple[str, ...], out: Path, pattern: Path | None, level: Details, **chosen: Any
 ) -> None:
-    """Save a run as a web page, animation, or picture.
-
-    RUN is a scenario, session, recording, shared page, lesson, or class plan. It can be a file or
+    """RUN is a scenario, session, recording, shared page, lesson, or class plan. It can be a file or
     the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     OUT is the file to create. Use .html for a page that plays in any browser, or .gif for an
@@ -281,7 +277,7 @@ def export(
             "--choices-at only works when you export a scenario or a saved run as a page (.html)"
         )
     is_whole = not (options.step or options.has_range)
-    if options.is_page and is_whole and (assignment := source.page_assignment()):
+    if options.is_page and is_whole and (assignment := source.lesson.page_assignment()):
         titled = attrs.evolve(assignment, title=options.title or assignment.title)
         _export_homework(titled, checked(page_output(out, [assignment.id], source.files)))
     else:
@@ -303,7 +299,7 @@ def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) ->
         elif not options.is_page:
             length = _save_animation(source.session(), options, path)
         elif source.kind in LESSONS and not options.has_range:
-            own_title, runs = source.shared_steps()
+            own_title, runs = source.lesson.shared_steps()
             _save_page(runs, options.title or own_title, path)
         else:
             shared = _run(source.session(), options.from_ms, options.to_ms, options.choices_ms)
@@ -397,7 +393,7 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     from raftviz.ui.teaching.share.stop_painter import PAGE_SIZE, StopsExport
 
     if options.stops:
-        title, pages = source.stop_pages()
+        title, pages = source.lesson.stop_pages()
         pages = [page.without_ring for page in pages] if options.logs_only else pages
         _paint(StopsExport(pages, out, THEMES[options.theme], title, options.size or PAGE_SIZE))
         return f"{counted(len(pages), 'page')}, "
@@ -405,7 +401,7 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     if options.at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
         go_to(session, options.at_ms)
     page = shown_page(session)
-    page = logs_only(page) if options.logs_only or source.is_logs_only() else page
+    page = logs_only(page) if options.logs_only or source.lesson.is_logs_only() else page
     _write_picture(page, session.title, options, out)
     return ""
 

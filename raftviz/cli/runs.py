@@ -1,13 +1,15 @@
-"""The commands that play a run without a window: ``raftviz run`` and ``raftviz trace``."""
+"""The command ``raftviz run``, and how other commands play a run without a window."""
 
 import sys
 from collections.abc import Callable
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import attrs
 import click
 
 from raftviz.cli import option_types, output
+from raftviz.cli.exit_codes import FAILED
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.option_types import force_option, pattern_option
 from raftviz.cli.run_source import RunSource, step_option
@@ -16,22 +18,21 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.report import ScenarioResult, as_json, summary
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.scenario.syntax_tree import Trace
-from raftviz.core.scenario.trace_text import trace_lines
-from raftviz.core.session.session import Session
 from raftviz.files.document_kind import DocumentKind
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.files.scenario_files import UnreadableError
-from raftviz.files.trace_files import FORMATS, Export, format_of
 from raftviz.raft.variants import typed_variant, with_variant
 from raftviz.system.atomic_write import atomic_file
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import progress_bar, run_with_progress
+from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.terminal_command import terminal_command
 from raftviz.system.text_rules import without_control_characters
 
-FAILED = 1
-"""The exit code if a property of Raft was violated, or if a check in the scenario failed."""
+if TYPE_CHECKING:
+    from raftviz.core.session.session import Session
+
+# A plain run needs neither sessions nor recordings, and starts sooner without them.
+# ruff: noqa: PLC0415
 
 seed_option = click.option(
     "--seed",
@@ -68,24 +69,18 @@ def run(
     *,
     json_wanted: bool,
 ) -> None:
-    """Run a scenario in the terminal and print the result.
-
-    SCENARIO is what to load: a scenario, session, recording, shared page, lesson, or class plan. It can
+    """SCENARIO is what to load: a scenario, session, recording, shared page, lesson, or class plan. It can
     be a file or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     The exit code is 1 if one of Raft's properties was violated or a check in the scenario failed. It's 2 for
     invalid input.
     """
     source = RunSource.of(scenario, pattern, step)
-    out = trace and output.checked(OutputFile(trace, OutputKind.EVENT_LIST, source.files))
-    if trace and (form := format_of(trace)):
-        command = terminal_command("trace", *scenario, trace)
-        output.exit_with_error(
-            f"--trace writes plain text, which won't open as a .{form} file. Choose a different extension, or "
-            f"run: {command}"
-        )
-    outcome, checker = _outcome_of(source, seed, variants)
+    out = trace and _trace_file(trace, scenario, source)
+    outcome, checker = outcome_of(source, seed, variants)
     if out:
+        from raftviz.core.scenario.trace_text import trace_lines
+
         with output.writing(out) as path, atomic_file(path) as file:
             for branch in outcome.history.branches:
                 file.write(f"branch “{branch.name}” from event {branch.fork}\n".encode())
@@ -102,53 +97,20 @@ def run(
         sys.exit(FAILED)
 
 
-@click.command()
-@click.argument("scenario", nargs=-1, required=True, type=FILE_OR_NAME)
-@click.argument("out", type=option_types.FILE)
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(list(FORMATS)),
-    help="The file format. By default, OUT's extension determines the format.",
-)
-@pattern_option
-@seed_option
-@step_option
-@force_option
-@output.exit_on(UnreadableError)
-def trace(
-    scenario: tuple[str, ...],
-    out: Path,
-    form: str | None,
-    pattern: Path | None,
-    seed: int | None,
-    step: int | None,
-) -> None:
-    """Save a run's events for other programs to read.
+def _trace_file(path: Path, scenario: tuple[str, ...], source: RunSource) -> OutputFile:
+    from raftviz.files.trace_files import format_of
 
-    SCENARIO is what to load: a scenario, session, recording, shared page, lesson, or class plan. It can
-    be a file or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
-
-    OUT is the file to create. Use .jsonl for a recording, which raftviz can also open. Use .shiviz for ShiViz,
-    a tool that visualizes logs from distributed systems.
-    """
-    form = form or format_of(out)
-    if form is None:
-        known = " or ".join(f".{suffix}" for suffix in FORMATS)
+    out = output.checked(OutputFile(path, OutputKind.EVENT_LIST, source.files))
+    if form := format_of(path):
+        command = terminal_command("trace", *scenario, path)
         output.exit_with_error(
-            f"“{out.name}” doesn't end in {known}. Use --format to choose a format."
+            f"--trace writes plain text, which won't open as a .{form} file. Choose a different extension, or "
+            f"run: {command}"
         )
-    source = RunSource.of(scenario, pattern, step)
-    file = output.checked(OutputFile(out, FORMATS[form].kind, source.files))
-    outcome, _ = _outcome_of(source, seed)
-    with output.writing(file) as path:
-        writer = Export(outcome.history, outcome.title, path, form, is_marked=True)
-        for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
-            pass
-    output.print_saved(file, f"Wrote {counted(writer.event_count, 'event')} to {out}.")
+    return out
 
 
-def _outcome_of(
+def outcome_of(
     source: RunSource, seed: int | None = None, variants: tuple[str, ...] = ()
 ) -> tuple[ScenarioResult, Checker]:
     """Play or read a run, and check all properties of Raft. Raises UnreadableError.
@@ -174,11 +136,13 @@ def _outcome_of(
 
 def session_of(
     source: RunSource, seed: int | None, branch: str | None, warn: Callable[[str], object]
-) -> Session:
+) -> "Session":
     """Return the session of a run, on the branch with this name. Raises UnreadableError.
 
     ``seed`` replaces the seed of a scenario. ``warn`` receives the problems that ``raftviz run`` would print.
     """
+    from raftviz.core.session.session import Session
+
     if (text := source.scenario_text()) is not None:
         try:
             runner, checker = play_scenario(text, seed, ())

@@ -42,10 +42,7 @@ LANGUAGE: dict[str, list[tuple[str, ...]]] = {
 
 @click.command()
 def actions() -> None:
-    """Print a reference for the scenario language.
-
-    The reference covers actions, settings, conditions, and properties.
-    """
+    """The reference covers actions, settings, conditions, and properties."""
     for title, rows in LANGUAGE.items():
         click.echo(f"{title}\n")
         for row in rows:

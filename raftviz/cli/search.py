@@ -107,9 +107,7 @@ def search_command(
     json_wanted: bool,
     exhaustive: bool,
 ) -> None:
-    """Look for a short run that violates a Raft property.
-
-    raftviz simulates one random run after another until it finds a run that violates one of Raft's
+    """raftviz simulates one random run after another until it finds a run that violates one of Raft's
     properties. Then it shortens that run by removing every action that isn't needed to cause the
     violation. The result is a session you can open in the app.
 

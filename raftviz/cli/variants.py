@@ -25,9 +25,7 @@ from raftviz.raft.variants.alternatives import ALTERNATIVES
 )
 @json_option
 def variants(name: str | None, *, lists_all: bool, json_wanted: bool) -> None:
-    """List the bugs you can turn on, or describe one.
-
-    NAME is the name of a bug or of any other rule change that works with “raftviz verdict”. To try
+    """NAME is the name of a bug or of any other rule change that works with “raftviz verdict”. To try
     that change in a scenario, use “run --variant NAME”.
     """
     from raftviz.core.reference.source_code import SourceMissingError

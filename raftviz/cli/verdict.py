@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from raftviz.cli import option_types, output
-from raftviz.cli.runs import FAILED
+from raftviz.cli.exit_codes import FAILED
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.files.export_marks import TextMark
 from raftviz.files.output_file import OutputFile, OutputKind
@@ -54,9 +54,7 @@ def verdict(
     *,
     json_wanted: bool,
 ) -> None:
-    """Find out if Raft is still safe when you change its rules.
-
-    If the rules are unsafe, raftviz shows you a short example in which something goes wrong. If the
+    """If the rules are unsafe, raftviz shows you a short example in which something goes wrong. If the
     rules are safe, raftviz explains why or gives a proof. If raftviz can't decide, it tells you how
     far it searched. It also tells you whether the cluster can get stuck.
 

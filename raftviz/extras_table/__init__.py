@@ -1,6 +1,6 @@
 """The only way to ``extras/``. Each part is imported when it is needed, so that raftviz starts sooner.
 
-To give an extra another command or controller, add a row to ``PARTS``.
+To give an extra another command or controller, add a row to ``PARTS`` or ``TERMINAL_COMMANDS``.
 """
 
 from pkgutil import resolve_name
@@ -14,15 +14,19 @@ if TYPE_CHECKING:
 # Other modules use the types above in annotations.
 # ruff: noqa: PLC0415
 
-PartKind = Literal["terminal command", "window commands", "controller"]
+PartKind = Literal["window commands", "controller"]
 
 PARTS: tuple[tuple[PartKind, str], ...] = (
-    ("terminal command", "raftviz.extras.check.command:check"),
-    ("terminal command", "raftviz.extras.report.command:report"),
     ("window commands", "raftviz.extras.report.window.commands:COMMANDS"),
     ("controller", "raftviz.extras.report.window.controller:LogController"),
 )
-"""What the terminal and the window add at their start. A controller is created with the ``AppContext``."""
+"""What the window adds at its start. A controller is created with the ``AppContext``."""
+
+TERMINAL_COMMANDS: dict[str, tuple[str, str]] = {
+    "check": ("raftviz.extras.check.command:check", "Find out which rules your own Raft code breaks."),
+    "report": ("raftviz.extras.report.command:report", "Read a Raft cluster's logs and say what happened."),
+}  # fmt: skip
+"""Rows for ``cli/command_list.py``."""
 
 
 def parts(kind: PartKind) -> list[Any]:

@@ -1,11 +1,15 @@
 """A progress bar for the terminal."""
 
+import time
 from collections.abc import Generator, Iterable
 from threading import RLock
 from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
     from tqdm import tqdm
+
+_SILENT_S = 1.0
+"""A task that ends sooner shows no progress bar, and never imports its library."""
 
 
 def progress_bar(work: Iterable[Any] | None = None, **options: Any) -> "tqdm[Any]":
@@ -34,9 +38,10 @@ class Work(Protocol):
 
 def run_with_progress(words: str, work: Work) -> None:
     """Do a task. If it takes long, show a progress bar in the terminal."""
+    steps, deadline = work.working(), time.monotonic() + _SILENT_S
+    if all(time.monotonic() < deadline for _ in steps):
+        return
     form = "{desc} {percentage:3.0f}% {bar}"
-    with progress_bar(
-        desc=words, total=100, delay=1.0, leave=False, disable=None, bar_format=form
-    ) as bar:
-        for _ in work.working():
+    with progress_bar(desc=words, total=100, leave=False, disable=None, bar_format=form) as bar:
+        for _ in steps:
             bar.update(int(work.progress * 100) - bar.n)

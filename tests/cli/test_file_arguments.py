@@ -6,7 +6,7 @@ import click
 import pytest
 
 from raftviz.cli.commands import main
-from raftviz.cli.live import cluster_commands
+from raftviz.cli.live import put
 from raftviz.files.scenario_files import file_name_for
 from raftviz.system.platforms import terminal
 from tests.cli.command_line import raftviz
@@ -51,11 +51,10 @@ def test_only_file_names_are_expanded(line: str, words: str) -> None:
 
 def test_click_expands_no_value(monkeypatch: pytest.MonkeyPatch) -> None:
     values = []
-    put = cluster_commands.commands["put"]
     monkeypatch.setattr(put, "callback", lambda value, **_: values.append(value))
     monkeypatch.setattr("sys.argv", ["raftviz", "put", "key", "*.log", "--dir", "cluster"])
 
-    cluster_commands.main(prog_name="raftviz", standalone_mode=False)
+    main.main(prog_name="raftviz", standalone_mode=False)
 
     assert values == ["*.log"]
 

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from raftviz.cli import CLUSTER_COMMANDS, live
 from raftviz.cli import commands as cli
+from raftviz.cli import live
 from raftviz.live.folder import create_or_open, open_folder
 from raftviz.live.settings import live_settings, with_options
 from raftviz.system.platforms import IS_WINDOWS
@@ -188,10 +188,6 @@ def test_a_key_after_two_hyphens_can_look_like_an_option(path: str) -> None:
     refused = run("get", "--dir", path, "--", "--json")
 
     assert path in refused.output
-
-
-def test_the_commands_for_real_clusters_start_without_the_other_commands() -> None:
-    assert set(live.cluster_commands.commands) == CLUSTER_COMMANDS
 
 
 def test_without_a_cluster_the_commands_name_the_folder(path: str) -> None:

@@ -16,7 +16,8 @@ import click
 import pytest
 from PIL import Image
 
-from raftviz.cli import CLUSTER_COMMANDS, lab, search
+from raftviz.cli import lab, search
+from raftviz.cli.command_list import SECTIONS
 from raftviz.cli.commands import main
 from raftviz.extras.check.report import CheckVerdict, Report
 from raftviz.files.session_file import as_saved
@@ -83,7 +84,7 @@ WITHOUT_OUTPUT = {
     *("actions", "bench", "campaign", "experiment failover", "experiment sweep", "futures"),
     *("desktop remove", "lessons list", "lessons play", "lessons report", "report", "variants"),
     "open",  # Without a screen, it picks a free name for its screenshot.
-    *CLUSTER_COMMANDS,  # They create a cluster only in an empty folder.
+    *SECTIONS["For running a real cluster"],  # They create a cluster only in an empty folder.
 }
 
 SAME_KINDS = [

@@ -13,7 +13,7 @@ from click.testing import CliRunner, Result
 
 from raftviz import __version__
 from raftviz.cli import commands as cli
-from raftviz.cli import runs
+from raftviz.cli import open_files, runs
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.scenario.action_grammar import example_of, usage_of
 from raftviz.core.scenario.report import NO_VIOLATION
@@ -395,7 +395,7 @@ def test_the_live_benchmark_names_the_package_that_must_be_installed(
 
 def test_the_path_of_a_lesson_opens_the_window(monkeypatch: pytest.MonkeyPatch) -> None:
     opened: list[str | None] = []
-    monkeypatch.setattr(cli, "open_window", lambda name, **_: opened.append(name))
+    monkeypatch.setattr(open_files, "open_window", lambda name, **_: opened.append(name))
     CliRunner().invoke(cli.main, ["my-lesson.md"])
     assert opened == ["my-lesson.md"]
 

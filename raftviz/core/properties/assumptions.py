@@ -12,8 +12,6 @@ from itertools import takewhile
 
 import attrs
 
-from raftviz.core.analysis.clusters import NoPositionError, position_at
-from raftviz.core.analysis.origin import can_occur
 from raftviz.core.properties.data_losses import LOSSES, DataLoss, has_deleted_data
 from raftviz.core.properties.properties import BrokenAssumption, Violation
 from raftviz.core.properties.rerun import MOST_EVENTS, NewChecker, Rerun
@@ -100,6 +98,9 @@ class Blame:
         """If the run begins with given logs that correct servers cannot have, return them as a suspect."""
         if not self._history.settings.start or self._history.is_recording:
             return None
+        from raftviz.core.analysis.clusters import NoPositionError, position_at  # noqa: PLC0415 - slow to import
+        from raftviz.core.analysis.origin import can_occur  # noqa: PLC0415
+
         setup = takewhile(
             lambda record: isinstance(record.event, ActionPerformed | UnexplainedChange),
             branch.records(),

@@ -5,8 +5,6 @@ These functions apply the correct rules, also if a bug is enabled.
 
 from collections.abc import Callable
 
-from raftviz.core.analysis.answers import fate_at
-from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
@@ -148,6 +146,9 @@ class UnknownAnswerError(ScriptError):
 
 def can_be_lost(scene: StateView, entry: StoredEntry) -> bool:
     """Return whether an entry can vanish from all logs, in any future. Raises UnknownAnswerError."""
+    from raftviz.core.analysis.answers import fate_at  # noqa: PLC0415 - slow to import
+    from raftviz.core.analysis.clusters import NoPositionError  # noqa: PLC0415
+
     if _can_win_without(scene, entry):
         return True
     try:

@@ -11,8 +11,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from raftviz.cli import option_types, output
-from raftviz.cli.exit_codes import BAD_INPUT
-from raftviz.cli.runs import FAILED
+from raftviz.cli.exit_codes import BAD_INPUT, FAILED
 from raftviz.core.scenario import typed_text
 from raftviz.core.sim.units import US_PER_S
 from raftviz.files.export_marks import marked_recording
@@ -114,9 +113,7 @@ def check(
     json_wanted: bool,
     show_mapping: bool,
 ) -> None:
-    """Find out which rules your own Raft code breaks.
-
-    FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program that uses Maelstrom's
+    """FOLDER contains your Go code for the MIT 6.5840 Raft lab. COMMAND starts a program that uses Maelstrom's
     JSON protocol, as in “check -- python3 raft.py”. The program can be written in any language.
 
     raftviz tests your program in many situations without changing your code. It runs the program

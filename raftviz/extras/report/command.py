@@ -22,9 +22,7 @@ from raftviz.system.text_rules import without_control_characters
 @json_option
 @exit_on(UnreadableError)
 def report(files: tuple[str, ...], pattern: Path | None, json_wanted: bool) -> None:  # noqa: FBT001 - a flag of the command
-    """Read a Raft cluster's logs and say what happened.
-
-    FILES are the cluster's logs. You can use one file per server, one file for all the servers, a
+    """FILES are the cluster's logs. You can use one file per server, one file for all the servers, a
     folder, or a zip or tar archive. Use “-” to read from standard input.
 
     The report says whether the cluster has a leader. It also lists the elections and the periods

@@ -25,7 +25,7 @@ _REPAIRS = MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE
 
 
 @attrs.frozen(eq=False, kw_only=True)
-class Chapter(Slide):
+class TalkChapter(Slide):
     """The part of a run from ``start`` to ``end``. The run isn't copied, so it keeps its file and its undo stack."""
 
     session: Session
@@ -76,7 +76,7 @@ class Chapter(Slide):
         return Stop(cursor, sentence=step_sentence(self.session, cursor))
 
 
-def chapters_of(session: Session) -> list[Chapter]:
+def chapters_of(session: Session) -> list[TalkChapter]:
     """Return the chapters of the shown branch. What happens before the first one only sets up the cluster."""
     branch = session.branch
     marks = [mark for mark in bookmarks_on(session, branch) if not STEP_NAME.fullmatch(mark.name)]
@@ -100,7 +100,7 @@ def chapters_of(session: Session) -> list[Chapter]:
         own = [stop for stop in captions if start.count <= stop.cursor.count < limit]
         opening = own.pop(0).sentence if own and own[0].cursor.count == start.count else ""
         note = as_markdown(mark.note) if mark.is_note_private else ""
-        chapter = Chapter(
+        chapter = TalkChapter(
             0,
             mark.name,
             note,
@@ -114,7 +114,7 @@ def chapters_of(session: Session) -> list[Chapter]:
     return chapters
 
 
-def whole_talk(chapters: Sequence[Chapter]) -> Chapter:
+def whole_talk(chapters: Sequence[TalkChapter]) -> TalkChapter:
     """Return one chapter that spans all of them, so that they can share its layout."""
     captions = tuple(caption for chapter in chapters for caption in chapter.captions)
     return attrs.evolve(chapters[0], title="", end=chapters[-1].end, captions=captions)

@@ -14,7 +14,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.settings import Settings
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.chapters import Chapter
+from raftviz.teaching.classes.chapters import TalkChapter
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.lesson_stops import preparing_lesson
 from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
@@ -66,7 +66,7 @@ def preparing(
 
     ``folder`` contains the class plan.
     """
-    if isinstance(slide, Chapter):
+    if isinstance(slide, TalkChapter):
         return (yield from slide.preparing())
     if not slide.lesson and not slide.directives:
         return None

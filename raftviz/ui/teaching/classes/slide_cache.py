@@ -12,7 +12,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.chapters import Chapter, whole_talk
+from raftviz.teaching.classes.chapters import TalkChapter, whole_talk
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.classes.slide_pictures import SlidePicture, moved_page_warning, page_titles
@@ -153,8 +153,8 @@ class SlideCache(QObject):
 
     def _reserving(self, slide: Slide) -> Generator[None, None, ReservedRoom | None]:
         """Return the layout that the stage keeps through a prepared slide, or None if it shows no stage."""
-        if isinstance(slide, Chapter):
-            slide = whole_talk([other for other in self._slides if isinstance(other, Chapter)])
+        if isinstance(slide, TalkChapter):
+            slide = whole_talk([other for other in self._slides if isinstance(other, TalkChapter)])
             yield from self.preparing(slide)
         prepared, known = self.get(slide.content), self._reserved.get(slide.content)
         if prepared is None or not prepared.shows_cluster or prepared.picture == "figure":

@@ -11,7 +11,7 @@ from raftviz.core.session.selection import Picked
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.raft.cluster import Options
-from raftviz.teaching.classes.chapters import Chapter
+from raftviz.teaching.classes.chapters import TalkChapter
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.classes.slide_pictures import SlidePicture
@@ -192,7 +192,7 @@ class SlideShow(QObject):
     @property
     def has_chapters(self) -> bool:
         """Whether the slides are the chapters of the user's own run, and not those of a plan."""
-        return isinstance(self.slide, Chapter)
+        return isinstance(self.slide, TalkChapter)
 
     @property
     def options(self) -> Options | None:
@@ -461,7 +461,7 @@ class SlideShow(QObject):
                 self._controller.show_status(self.cache.problem_of(slide))
             then()
 
-        if isinstance(slide, Chapter):  # The run stays open, so there's nothing to keep.
+        if isinstance(slide, TalkChapter):  # The run stays open, so there's nothing to keep.
             self._context.run_task("Opening the chapter…", self.cache.preparing(slide), done=show)
             return
 

@@ -128,7 +128,7 @@ def test_homework_warns_that_it_omits_the_picture() -> None:
 
 
 def test_the_pages_of_the_question_and_of_the_answer_have_the_picture(plan: Path) -> None:
-    _, (question, answer, _) = RunSource.of([str(plan)]).stop_pages()
+    _, (question, answer, _) = RunSource.of([str(plan)]).lesson.stop_pages()
     assert question.choices
     assert "The lower" in answer.answer
     for page in (question, answer):
@@ -138,7 +138,7 @@ def test_the_pages_of_the_question_and_of_the_answer_have_the_picture(plan: Path
 
 
 def test_a_web_page_has_the_picture_before_the_question(plan: Path) -> None:
-    run = RunSource.of([str(plan)]).prepared_plan()[1][0].shared_runs("Logs")[0]
+    run = RunSource.of([str(plan)]).lesson.prepared_plan()[1][0].shared_runs("Logs")[0]
     picture, poll = run.passages
     assert (picture, [*run.pictures]) == ("![Logs](picture)", ["picture"])
     assert poll.question.question == "Which log is newer?"

@@ -322,7 +322,7 @@ def test_each_stop_is_a_page_of_the_same_size() -> None:
 
 
 def test_the_stop_at_a_question_asks_it_and_hides_conclusions() -> None:
-    _, (asking, *_, answered) = RunSource.of(["a.plan.md"], step=1).stop_pages()
+    _, (asking, *_, answered) = RunSource.of(["a.plan.md"], step=1).lesson.stop_pages()
     assert (asking.title, asking.question, asking.answer) == ("An election", "Who will lead?", "")
     assert answered.answer in asking.choices
     assert asking.sides[0].moment.secrecy.hides_conclusions

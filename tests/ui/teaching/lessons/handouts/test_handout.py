@@ -281,7 +281,7 @@ def slide(seed: int, *, asks: bool = False, actions: str = "timeout S1") -> Hand
     text = "- 1 min: **A**\n\n  ```{moment}\n  scenario: own\n  at: 0 ms\n  ```\n"
     text += "  ```{predict} Who?\n  answer: leader\n  until: any_leader\n  ```\n" * asks
     Path("a.plan.md").write_text(f"---\ntitle: T\n---\n\n{text}", encoding="utf-8")
-    return HandoutPart("A", RunSource.of(["a.plan.md"]).shared_steps()[1][0])
+    return HandoutPart("A", RunSource.of(["a.plan.md"]).lesson.shared_steps()[1][0])
 
 
 class TestABriefHandout:
