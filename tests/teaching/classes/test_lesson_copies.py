@@ -2,6 +2,7 @@
 
 import attrs
 import pytest
+from PIL import Image
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, read_plan
@@ -39,9 +40,10 @@ def test_saving_again_changes_nothing():
     assert with_lessons(read(saved()), ()).text == saved()
 
 
-@pytest.mark.long
-def test_a_copy_keeps_its_pictures():
-    (slide,) = read(saved("- 1 min: [Proof](lesson:why-raft-is-safe)\n")).slides
+def test_a_copy_keeps_its_pictures(tmp_path):
+    Image.new("RGB", (40, 30)).save(tmp_path / "card.png")
+    (tmp_path / "mine.md").write_text(f"{HEAD}# A card\n\n![A card](card.png)\n", encoding="utf-8")
+    (slide,) = read(saved("- 1 min: [Mine](lesson:mine)\n", [tmp_path])).slides
     assert embedded_lesson(slide).pictures
 
 
