@@ -4,6 +4,7 @@ import attrs
 import pytest
 from PIL import Image
 
+from raftviz.resources import DATA_VARIABLE
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, read_plan
 from raftviz.teaching.classes.embedded_files import embedded_lesson, file_directives
@@ -40,10 +41,12 @@ def test_saving_again_changes_nothing():
     assert with_lessons(read(saved()), ()).text == saved()
 
 
-def test_a_copy_keeps_its_pictures(tmp_path):
-    Image.new("RGB", (40, 30)).save(tmp_path / "card.png")
-    (tmp_path / "mine.md").write_text(f"{HEAD}# A card\n\n![A card](card.png)\n", encoding="utf-8")
-    (slide,) = read(saved("- 1 min: [Mine](lesson:mine)\n", [tmp_path])).slides
+def test_a_copy_keeps_its_pictures(tmp_path, monkeypatch):
+    (course := tmp_path / "lessons").mkdir()
+    Image.new("RGB", (40, 30)).save(course / "card.png")
+    (course / "01-card.md").write_text(f"{HEAD}# A card\n\n![A card](card.png)\n", encoding="utf-8")
+    monkeypatch.setenv(DATA_VARIABLE, str(tmp_path))
+    (slide,) = read(saved("- 1 min: [A card](lesson:card)\n")).slides
     assert embedded_lesson(slide).pictures
 
 
