@@ -74,10 +74,12 @@ class User:
         startup._show(window)
         self.app.processEvents()
         self.start = {"visible": visible, "reacts": reacts, "all tools": time.process_time()}
-        from raftviz.ui.shell.panel_preparation import PanelPreparation
+        from raftviz.ui.shell.panel_preparation import _MODULES, PanelPreparation
 
         PanelPreparation(window.controller, lambda: window.home.is_playing)
         self.wait(2)
+        while f"raftviz.{_MODULES[-1]}" not in sys.modules:  # A busy computer needs longer.
+            self.wait(0.5)
 
     def wait(self, seconds):
         from PySide6.QtCore import QEventLoop, QTimer
@@ -261,6 +263,34 @@ def slides(user):
         user.window.class_plans.close()
 
 
+def demo(user):
+    from raftviz.core.session.edits import add_bookmark
+    from raftviz.core.sim.actions.types import Crash, Request, Restart, SetOption
+    from raftviz.core.sim.units import ms
+
+    user.window.home.page.cluster.tools.click()
+    controller = user.window.controller
+    controller.pause()
+    session = controller.session
+    start_us = session.time_us
+    for number, action in enumerate((Request("x=1", 1), Crash(2), Request("y=2", 1), Restart(2))):
+        session.advance_to(session.time_us + ms(500))
+        controller.dispatch(action)
+        add_bookmark(session, f"Chapter {number + 1}")
+    user.wait(1)
+    for nth in TIMES:
+        user.measure(f"Present, with bookmarks, {nth}", lambda: user.command("present"), pause=1)
+        user.command("present")
+        user.wait(0.5)
+    for nth, is_on in zip(TIMES, (True, False), strict=True):
+        controller.seek(start_us + ms(100))
+        controller.dispatch(SetOption("pre_vote", is_on))
+        user.wait(0.5)
+        offer = user.window.repeat_offer
+        assert offer.button.text() == "Keep later actions and bookmarks"
+        user.measure(f"Keep later actions and bookmarks, {nth}", offer.button.click, offer.isHidden)
+
+
 def panels(user):
     user.measure("Open in full view", user.window.home.page.cluster.tools.click, pause=1.5)
     for name, id_, other in (
@@ -276,7 +306,7 @@ def panels(user):
 JOURNEYS = {
     "lesson": lesson, "mistake": mistake, "pages": pages, "search": search,
     "setting": from_home("Try a setting", "try-a-setting"), "rule": from_home("Change a rule", "variants"),
-    "slides": slides, "panels": panels, "course": course,
+    "slides": slides, "demo": demo, "panels": panels, "course": course,
 }  # fmt: skip
 
 

@@ -1,4 +1,4 @@
-"""What raftviz loads until the cluster of the home page has reacted to a click."""
+"""What raftviz loads until the cluster of the home page has reacted to a click, and until all tools are ready."""
 
 import subprocess
 import sys
@@ -23,22 +23,40 @@ app.processEvents()
 page.cluster.crash.click()
 app.processEvents()
 assert page.cluster.restart.isVisible()
+print(*sys.modules)
+startup.build_behind_home_page(window)
 print(*sys.modules, flush=True)
 os._exit(0)
 """
 
 
 @pytest.fixture(scope="module")
-def loaded(tmp_path_factory: pytest.TempPathFactory) -> list[str]:
+def loaded(tmp_path_factory: pytest.TempPathFactory) -> list[list[str]]:
     command = [sys.executable, "-c", _START, str(tmp_path_factory.mktemp("data"))]
-    return subprocess.check_output(command, text=True).split()
+    return [line.split() for line in subprocess.check_output(command, text=True).splitlines()]
 
 
 @pytest.mark.parametrize(
     "module", ["numpy", "raftviz.raft.variants", "raftviz.ui.teaching.lessons.control.controller"]
 )
-def test_the_first_click_does_not_wait_for_a_large_module(loaded: list[str], module: str) -> None:
-    assert module not in loaded
+def test_the_first_click_does_not_wait_for_a_large_module(
+    loaded: list[list[str]], module: str
+) -> None:
+    assert module not in loaded[0]
+
+
+@pytest.mark.parametrize(
+    "module",
+    [
+        "numpy",
+        "markdown_it",
+        "raftviz.core.analysis.typed_row",
+        "raftviz.teaching.lessons.model.lesson",
+        "raftviz.ui.stage.diagram.layout.pages",
+    ],
+)
+def test_the_tools_do_not_wait_for_a_large_module(loaded: list[list[str]], module: str) -> None:
+    assert module not in loaded[1]
 
 
 @pytest.mark.long

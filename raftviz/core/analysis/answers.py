@@ -15,13 +15,11 @@ from raftviz.core.analysis.clusters import (
 from raftviz.core.analysis.defeats import may_win_anyway
 from raftviz.core.analysis.election_rules import ElectionRules
 from raftviz.core.analysis.fates import ClusterCircumstances, FateFinder
-from raftviz.core.analysis.ignored_text import limited_origin
 from raftviz.core.analysis.leader_steps import LeaderSteps, leader_steps
 from raftviz.core.analysis.objections import broken_shapes, wrong_leaders
 from raftviz.core.analysis.origin import can_occur
 from raftviz.core.analysis.position import Position, Terms, entries_in, is_majority
 from raftviz.core.analysis.reigns import Possibility
-from raftviz.core.analysis.stated_size import size_conflict
 from raftviz.core.sim.actions.moves import Appoint
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import ActionPerformed
@@ -211,6 +209,10 @@ def answers_about(
     position: Position, max_term: int = NEVER
 ) -> Generator[None, None, PositionAnswers]:
     """Answer for a position in which no message is in flight."""
+    # Only typed positions need these modules, and their patterns are slow to compile.
+    from raftviz.core.analysis.ignored_text import limited_origin  # noqa: PLC0415
+    from raftviz.core.analysis.stated_size import size_conflict  # noqa: PLC0415
+
     if position.highest_term is not None:
         max_term = min(max_term, position.highest_term)
     if max_term != NEVER:

@@ -11,7 +11,6 @@ from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.teaching.lessons.running.attempts import history_since
 from raftviz.ui.base.qt.announcements import TwoPartText, announce_news, visible_texts
 from raftviz.ui.base.qt.reader_events import is_reader_active
 from raftviz.ui.base.session.controller import SessionController
@@ -89,6 +88,8 @@ class Announcer(QObject):
     def _note_action(self) -> None:
         self._has_acted, session = True, self._window.context.controller.session
         if is_reader_active() and self._lessons.active.view.is_focused:
+            from raftviz.teaching.lessons.running.attempts import history_since  # noqa: PLC0415 - loads slowly
+
             self._action = history_since(session, session.count - 1)
         self._note_change()
 

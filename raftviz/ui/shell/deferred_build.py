@@ -13,7 +13,6 @@ from raftviz.ui.teaching.home.page import HomePage
 MODULES = tuple(
     f"raftviz.ui.{module}"
     for module in (
-        "stage.ring.course_search",
         "base.session.app_context",
         "base.files.controller",
         "base.files.session_opener",

@@ -13,6 +13,11 @@ _PAUSE_MS = 50
 """The time between two steps of the preparation, in which the window can respond."""
 
 _MODULES = (
+    "ui.stage.ring.course_search",
+    "core.scenario.condition_parser",
+    "teaching.lessons.markup.markdown",
+    "teaching.lessons.model.lesson",
+    "ui.stage.diagram_panel",
     "teaching.lessons.parsing.case_parser",
     "teaching.lessons.parsing.parser",
     "teaching.lessons.running.runner",
@@ -34,6 +39,9 @@ _MODULES = (
     "ui.teaching.classes.slide_list",
     "ui.shell.presenter.projected_bar",
     "ui.tools.experiments.study_page",
+    "core.analysis.ignored_text",
+    "core.analysis.position_text",
+    "ui.panels.selection.answers",
     "ui.panels.why.page",
     "ui.tools.futures.panel",
 )

@@ -17,7 +17,6 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.panels.rules.commands import open_rules
-from raftviz.ui.stage.diagram_panel import RecentDiagram
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.tools.futures.commands import open_futures
 
@@ -158,6 +157,7 @@ def _legend(_: AppContext) -> View:
 
 
 def _diagram(context: AppContext) -> View:
+    from raftviz.ui.stage.diagram_panel import RecentDiagram
 
     return RecentDiagram(context)
 

@@ -11,7 +11,6 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QFileDialog
 from shiboken6 import isValid
 
-from raftviz.core.analysis.position_text import begins_like_position
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.action import ActionError
@@ -231,6 +230,8 @@ class SessionOpener(QObject):
 
     def paste(self) -> None:
         """Open the session, the position or the log that was copied to the clipboard as text."""
+        from raftviz.core.analysis.position_text import begins_like_position
+
         text = QGuiApplication.clipboard().text()
         if not text.strip():
             self._show_error(NO_TEXT)
