@@ -8,17 +8,14 @@ An entry is a list: index, term, command, client, serial number and session.
 - If the session is missing, the client did not have to register.
 """
 
-from collections.abc import Callable, Iterable, Mapping
-from typing import TypeVar
+from collections.abc import Iterable, Mapping
 
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.address_map import Names
-from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside
+from raftviz.core.recordings.json_validation import InvalidValue, Json, get, read_at
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.quorum import Configuration
-
-T = TypeVar("T")
 
 KnownEntries = Mapping[tuple[int, int], Entry]
 """Log entries with their commands, by the index and the term of the entry.
@@ -60,9 +57,9 @@ def decode_command(value: Json, names: Names) -> Command:
 
 
 def _decode_command(fields: list[Json], first: int, names: Names) -> Command:
-    words = _at(fields, first, valid.text)
-    client = _at(fields, first + 1, names.client_or_nobody)
-    numbers = [_at(fields, at, valid.integer) for at in range(first + 2, len(fields))]
+    words = read_at(fields, first, valid.text)
+    client = read_at(fields, first + 1, names.client_or_nobody)
+    numbers = [read_at(fields, at, valid.integer) for at in range(first + 2, len(fields))]
     return Command(words, client, *numbers)
 
 
@@ -85,9 +82,8 @@ class Entries:
     def entries(self, value: Json) -> tuple[Entry, ...]:
         """Read a list of log entries. Raises InvalidValue if their indexes are not consecutive."""
         found: list[Entry] = []
-        for at, item in enumerate(valid.items(value)):
-            with inside(at):
-                entry = self._entry(item)
+        for at in range(len(valid.items(value))):
+            entry = read_at(value, at, self._entry)
             if found and entry.index != found[-1].index + 1:
                 raise InvalidValue(
                     f"expected entry {found[-1].index + 1}, but found entry {entry.index}", at, 0
@@ -102,8 +98,8 @@ class Entries:
                 "expected a list of the form [index, term, command] or [index, term, command, "
                 "client, serial number]"
             )
-        index = _at(fields, 0, lambda it: valid.integer(it, 1))
-        term = _at(fields, 1, valid.term)
+        index = read_at(fields, 0, lambda it: valid.integer(it, 1))
+        term = read_at(fields, 1, valid.term)
         known = self._known.get((index, term))
         entry = self._read(fields, index, term)
         # A client can also send the command “?”, which is the text of UNKNOWN_COMMAND. So compare
@@ -121,7 +117,7 @@ class Entries:
             self.lacks_clients = not self._is_complete
             return self._prescanned.get((index, term)) or Entry(index, term, UNKNOWN_COMMAND)
         if len(fields) == 3 and isinstance(fields[2], dict):
-            configuration = _at(fields, 2, lambda it: decode_configuration(it, self.names))
+            configuration = read_at(fields, 2, lambda it: decode_configuration(it, self.names))
             return Entry(index, term, None, configuration)
         return Entry(index, term, self._command(fields))
 
@@ -130,13 +126,8 @@ class Entries:
             return None
         if len(fields) == 3:
             self.lacks_clients = not self._is_complete
-            return Command(_at(fields, 2, valid.text))
+            return Command(read_at(fields, 2, valid.text))
         return _decode_command(fields, 2, self.names)
-
-
-def _at(fields: list[Json], at: int, read: Callable[[Json], T]) -> T:
-    with inside(at):
-        return read(fields[at])
 
 
 # Write and read the members of a cluster, such as {"voters": ["S1", "S2"], "learners": ["S3"]}

@@ -65,10 +65,11 @@ def part_count(data: Mapping[str, Json]) -> int:
     for key, value in data.items():
         if type(value) is dict and not key.startswith("x-"):
             count += part_count(value)
-        elif type(value) is list and key in ("entries", "sends"):
-            count += len(value)
-        if type(value) is list and key in ("sends", "writes", "messages"):
-            count += sum(part_count(item) for item in value if type(item) is dict)
+        elif type(value) is list:
+            if key in ("entries", "sends"):
+                count += len(value)
+            if key in ("sends", "writes", "messages"):
+                count += sum([part_count(item) for item in value if type(item) is dict])
     return count
 
 

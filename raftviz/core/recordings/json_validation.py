@@ -33,6 +33,10 @@ class InvalidValue(ValueError):  # noqa: N818 - the name describes the value
         self.message = message
         self.path = path
 
+    def place_inside(self, *steps: str | int) -> None:
+        """Add the keys and indexes that lead to the object or list that contains the value."""
+        self.path = (*steps, *self.path)
+
 
 class inside:  # noqa: N801 - a context manager, which reads like a function
     """Adds keys and indexes to an InvalidValue that is raised in a ``with`` statement.
@@ -50,7 +54,16 @@ class inside:  # noqa: N801 - a context manager, which reads like a function
 
     def __exit__(self, _: object, wrong: BaseException | None, __: object) -> None:
         if isinstance(wrong, InvalidValue):
-            wrong.path = (*self._steps, *wrong.path)
+            wrong.place_inside(*self._steps)
+
+
+def read_at(container: Json, key: str | int, read: Callable[[Json], T]) -> T:
+    """Read a field of an object, or an item of a list. This is several times faster than ``inside``."""
+    try:
+        return read(container[key])
+    except InvalidValue as wrong:
+        wrong.place_inside(key)
+        raise
 
 
 def shown(value: Json) -> str:
@@ -158,11 +171,7 @@ def items(value: Json) -> list[Json]:
 
 def each(value: Json, read: Callable[[Json], T]) -> tuple[T, ...]:
     """Return the items of a list from JSON data. The function ``read`` converts and checks each item."""
-    found = []
-    for at, item in enumerate(items(value)):
-        with inside(at):
-            found.append(read(item))
-    return tuple(found)
+    return tuple([read_at(value, at, read) for at in range(len(items(value)))])
 
 
 def mapping(value: Json) -> dict[str, Json]:
@@ -186,18 +195,14 @@ def pairs(value: Json, read_key: Callable[[Json], T], read: Callable[[Json], Any
 
 def get(fields: Mapping[str, Json], key: str, read: Callable[[Json], T], default: D) -> T | D:
     """Read the value of ``key`` in a JSON object. If the key is missing, return ``default``."""
-    if key not in fields:
-        return default
-    with inside(key):
-        return read(fields[key])
+    return read_at(fields, key, read) if key in fields else default
 
 
 def need(fields: Mapping[str, Json], key: str, read: Callable[[Json], T]) -> T:
     """Read the value of ``key`` in a JSON object. If the key is missing, raise InvalidValue."""
     if key not in fields:
         raise InvalidValue(f"the “{key}” field is missing")
-    with inside(key):
-        return read(fields[key])
+    return read_at(fields, key, read)
 
 
 def known_keys(fields: Mapping[str, Json], known: "frozenset[str] | Mapping[str, Any]") -> None:

@@ -10,7 +10,7 @@ import attrs
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.address_map import Names
 from raftviz.core.recordings.field_converters import SERVER, SERVER_OR_NOBODY, JsonObject, table_of
-from raftviz.core.recordings.json_validation import InvalidValue, get, inside, need
+from raftviz.core.recordings.json_validation import InvalidValue, get, need
 from raftviz.core.recordings.server_builder import DecodeContext
 from raftviz.core.sim.links.network import NOTHING
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
@@ -86,8 +86,11 @@ def decode_message(
             values[name] = _command(data, sender, context.names)
             unknown += [field for field in ("command", "serial") if field not in data]
         elif name in data:
-            with inside(name):
+            try:
                 values[name] = converter.read(data[name], None, context)
+            except InvalidValue as wrong:
+                wrong.place_inside(name)
+                raise
         elif name in _SERVERS and kind is not NotLeader and sender > 0:
             values[name] = sender
         else:

@@ -69,11 +69,11 @@ class Reasons:
     def reason(self, value: Json) -> Explanation:
         """Read the reason for an event. It is a JSON object or only a sentence."""
         data = valid.mapping({"sentence": value} if isinstance(value, str) else value)
-        known = self._known.get(str(data))
+        known = self._known.get(key := str(data))
         if known is None:
             known = _read(data, self._naming)
             if len(self._known) < _MOST_KEPT:
-                self._known[str(data)] = known
+                self._known[key] = known
         return known
 
 

@@ -18,7 +18,7 @@ from raftviz.core.recordings import field_converters as convert
 from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings import storage
 from raftviz.core.recordings.field_converters import Converter, JsonObject
-from raftviz.core.recordings.json_validation import InvalidValue, Json, get, inside, need
+from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.log_changes import ReadLog, decode_log_changes, encode_log_changes
 from raftviz.core.recordings.schema import ROLES, STATUSES
 from raftviz.core.recordings.server_builder import NO_TIMER, DecodeContext, HostBuilder
@@ -280,8 +280,11 @@ def decode_host(before: Host, value: Json, context: DecodeContext) -> Host:
     valid.known_keys(data, KEYS)
     for key, form in FORMATS.items():
         if key in data:
-            with inside(key):
+            try:
                 _read_field(form, data[key], draft)
+            except InvalidValue as wrong:
+                wrong.place_inside(key)
+                raise
     if draft.current_term != before.server.current_term and "voted_for" not in data:
         # The recording does not say for whom the server voted in the new term.
         draft.unknown.add("voted_for")

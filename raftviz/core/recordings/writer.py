@@ -1,9 +1,10 @@
 """Write a history as a recording: a header, the initial state, then the events of each branch."""
 
 import errno
-import json
 from collections.abc import Iterator
 from typing import NamedTuple
+
+import msgspec
 
 from raftviz.core.recordings import schema
 from raftviz.core.recordings.address_map import Names
@@ -95,7 +96,7 @@ def _objects(writer: "_Writer", title: str) -> Iterator[JsonObject]:
 
 
 def _line(data: JsonObject) -> str:
-    return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
+    return msgspec.json.encode(data).decode()
 
 
 class _Writer:
