@@ -22,6 +22,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.ui.base.session.player import SessionPlayer
 from raftviz.ui.base.theme.fonts import changed_font, word_scale
+from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
@@ -132,13 +133,15 @@ class AnimationExport:
         """
         from raftviz.ui.teaching.share.gif_encoder import GifEncoder
 
-        encoder, checked_count = GifEncoder(), -1
+        encoder, earlier_count = GifEncoder(), None
         with closing(self.frames()) as frames:
             for number, pixels in enumerate(frames, start=1):
-                encoder.add(pixels, FRAME_MS if number < len(self._times) else LAST_FRAME_MS)
-                if not self.font_warning and self._session.moment.count != checked_count:
-                    checked_count, page = self._session.moment.count, shown_page(self._session)
+                is_last = number == len(self._times)
+                encoder.add(pixels, LAST_FRAME_MS if is_last else FRAME_MS)
+                if not self.font_warning and (is_last or self._may_need_font(earlier_count)):
+                    page = shown_page(self._session)
                     self.font_warning = PicturePainter(self._theme, self._size).font_warning(page)
+                earlier_count = self._session.count
                 self._advance()
                 yield
         parts = []
@@ -147,6 +150,16 @@ class AnimationExport:
             self._advance()
             yield
         write_atomically(self._path, b"".join(parts))
+
+    def _may_need_font(self, earlier_count: int | None) -> bool:
+        """Return whether a frame is the first one, or its new events contain a letter that no font has.
+
+        Only painting tells whether this letter is visible, and that takes longer than the frame itself.
+        """
+        if earlier_count is None:
+            return True
+        records = self._branch.records(earlier_count, self._session.count)
+        return bool(missing_font_message(repr([record.event for record in records])))
 
     def _advance(self) -> None:
         """Update the progress after a frame was painted or encoded."""

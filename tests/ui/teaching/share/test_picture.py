@@ -232,6 +232,20 @@ def test_a_picture_names_its_missing_font(options, value, is_missing, monkeypatc
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("value", "has_more_checks"), [("票", True), ("1", False)])
+def test_an_animation_checks_fonts_between_its_ends_only_for_new_letters(
+    value, has_more_checks, monkeypatch
+):
+    checked = []
+    monkeypatch.setattr(missing_font, "can_draw", str.isascii)
+    monkeypatch.setattr(PicturePainter, "font_warning", lambda _, page: checked.append(page) or "")
+    run = f"raft 1\ncluster 3\ntimeout S1\nat 50ms request y={value} to S1\nat 80ms\n"
+    Path("own.raft").write_text(run, encoding="utf-8")
+    assert raftviz("export", "own.raft", "a.gif", "--from", "40").exit_code == 0
+    assert (len(checked) > 2) == has_more_checks
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
