@@ -15,6 +15,7 @@ from raftviz.teaching.lessons.library.catalog import (
     LessonFile,
     all_lessons,
     find_lesson,
+    linkable_names,
     names_of,
     read_file,
 )
@@ -41,6 +42,11 @@ SHIPPED = shipped_lessons()
 
 def _name(found: LessonFile) -> str:
     return found.name
+
+
+def test_links_can_lead_to_all_included_lessons_without_parsing_them(monkeypatch) -> None:
+    monkeypatch.delattr("raftviz.teaching.lessons.library.catalog.read_file")
+    assert linkable_names([]) == names_of(SHIPPED)
 
 
 @pytest.mark.slow

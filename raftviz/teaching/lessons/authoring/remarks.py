@@ -15,7 +15,7 @@ Remarks = tuple[list[LessonFault], list[LessonFault]]
 
 def remarks_on(path: Path) -> Remarks:
     """Check a lesson's file. Only a lesson without errors gets warnings."""
-    errors = check_file(path, catalog.names_of(catalog.all_lessons([path.parent])))
+    errors = check_file(path, catalog.linkable_names(catalog.lessons_in(path.parent)))
     lesson = None if errors else catalog.read_listed_file(path).lesson
     return errors, find_warnings(lesson, [path.parent]) if lesson else []
 

@@ -17,6 +17,7 @@ from raftviz.teaching.lessons.library.source import (
     generated_lesson,
 )
 from raftviz.teaching.lessons.model import weekly_bug
+from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.outline import (
     ListPlace,
@@ -170,11 +171,19 @@ def names_of(lessons: Iterable[LessonFile]) -> set[str]:
     These are the names of lessons, and the names of lessons with one of their steps. Earlier names
     of a lesson and former ids of its steps are included.
     """
+    return _links_to(file.lesson.ids if file.lesson else LessonIds(file.name) for file in lessons)
+
+
+def linkable_names(paths: Iterable[Path]) -> set[str]:
+    """Return the ``names_of`` the lessons in these files, and of those that come with raftviz."""
+    shipped = _links_to(summary.ids for summary in shipped_summaries())
+    return shipped | names_of(map(read_listed_file, paths))
+
+
+def _links_to(lessons: Iterable[LessonIds]) -> set[str]:
     found = set()
-    for lesson_file in lessons:
-        names = {lesson_file.name, *(lesson_file.lesson.former_names if lesson_file.lesson else ())}
-        steps: tuple[str, ...] = ()
-        if lesson_file.lesson:
-            steps = (*lesson_file.lesson.ids.steps, *lesson_file.lesson.ids.former_steps)
-        found |= names | {f"{name}#{step}" for name in names for step in steps}
+    for ids in lessons:
+        steps = (*ids.steps, *ids.former_steps)
+        for name in (ids.name, *ids.former_names):
+            found |= {name, *(f"{name}#{step}" for step in steps)}
     return found
