@@ -30,6 +30,7 @@ from raftviz.system.atomic_write import write_atomically
 from raftviz.system.platforms.processes import end_with_this_process
 from raftviz.system.platforms.python_command import OWN_CONSOLE, console_flags, python_command
 from raftviz.system.plurals import counted
+from raftviz.system.progress_bar import progress_bar, run_with_progress
 
 KINDS = {
     "raft": OutputKind.SESSION,
@@ -116,8 +117,8 @@ def _write(session: Session, path: Path, ending: str) -> None:
     if ending not in FORMATS:
         write_atomically(path, TextMark.RUN.add_to(session_text(session)))
         return
-    for _ in Export(session.history, session.title, path, ending, is_marked=True).working():
-        pass
+    export = Export(session.history, session.title, path, ending, is_marked=True)
+    run_with_progress("Writing", export)
 
 
 @contextlib.contextmanager
@@ -142,7 +143,7 @@ def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
         with _start([*command, str(copy), str(out), *options], errors) as process:
             try:
                 end_with_this_process(process.pid)
-                printed, _ = process.communicate()
+                printed = _output_of(process)
             finally:
                 process.kill()  # after Ctrl+C, the process may still run
         if process.returncode:
@@ -150,6 +151,15 @@ def _drawn(session: Session, ending: str, options: list[str]) -> bytes:
         for warning in printed.decode(errors="replace").splitlines():
             warnings.warn(warning, stacklevel=4)  # the line that called the ``Simulation``
         return out.read_bytes()
+
+
+def _output_of(process: "subprocess.Popen[bytes]") -> bytes:
+    """Wait for what a process prints. If this takes long, show the time in the terminal."""
+    with progress_bar(bar_format="Drawing {elapsed}", delay=1.0, leave=False, disable=None) as bar:
+        while True:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                return process.communicate(timeout=1)[0]
+            bar.update()
 
 
 def _start(

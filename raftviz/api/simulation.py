@@ -40,6 +40,7 @@ from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.units import in_ms
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
+from raftviz.system.progress_bar import run_with_progress
 from raftviz.system.text_rules import elided
 
 # Many programs need no files and no sentences, so these modules are imported when they are used.
@@ -180,7 +181,7 @@ class Simulation:
         session = self._changeable_session()
         runner = session.runner_for((syntax_tree.NumberedStatement(statement, line),))
         try:
-            runner.play()
+            run_with_progress("Running", runner)
         finally:
             session.go_to_end()
         for name, note in runner.bookmark_notes.items():

@@ -15,7 +15,7 @@ from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import progress_bar
+from raftviz.system.progress_bar import counting_bar
 from raftviz.system.text_rules import without_control_characters
 from raftviz.teaching.homework.changed_points import (
     changes_path,
@@ -274,7 +274,7 @@ def _grade(assignment: "Assignment", files: tuple[Path, ...], *, runs_code: bool
     results = ClassResults(assignment)
     with (
         output.exit_on(GradingError),
-        progress_bar(desc="Grading", unit=" files", delay=1.0, leave=False, disable=None) as bar,
+        counting_bar("Grading", "files") as bar,
         closing(grade_files(assignment, files, runs_code=runs_code, results=results)) as steps,
     ):
         while not isinstance(step := next(steps), Gradebook):

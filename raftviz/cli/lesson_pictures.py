@@ -10,6 +10,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files.output_file import OutputFile, OutputKind
+from raftviz.system.progress_bar import counting_bar
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library.source import LessonSource, LessonText
 from raftviz.ui.base.qt.image_file import save_png
@@ -28,7 +29,8 @@ def pointer_faults(
     window = still_window(Session.of_settings(Settings()), LIGHT, _SIZE)
     window.setUpdatesEnabled(False)
     try:
-        return {source: check_pointers(window, LessonText.read(source), step) for source in sources}
+        lessons = counting_bar("Checking pointers", "lessons", sources)
+        return {source: check_pointers(window, LessonText.read(source), step) for source in lessons}
     finally:
         dispose(window)
 

@@ -1,7 +1,7 @@
 """Open the runs of a lesson's steps or a class plan's slides for a command."""
 
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -21,6 +21,7 @@ from raftviz.files.scenario_files import (
 )
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.progress_bar import counting_bar
 from raftviz.teaching.classes import slide_pictures
 from raftviz.teaching.classes.class_plan import ENDING, ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.classes.example_tests import with_example_test
@@ -95,13 +96,12 @@ class LessonRuns:
             if self.kind is DocumentKind.LESSON:
                 lesson = catalog.read_with_pictures(self.generated or path)
                 title = lesson.title
-                runs = [
-                    shared_step(lesson, at, self.level) for at in self._chosen(len(lesson.steps))
-                ]
+                steps = counting_bar("Reading", "steps", self._chosen(len(lesson.steps)))
+                runs = [shared_step(lesson, at, self.level) for at in steps]
             else:
                 plan, shared = self._plan(), SharedSlides()
-                for at in self._chosen(len(plan.slides)):
-                    shared.add(plan.slides[at], self._prepared(plan.slides[at]))
+                for slide in self._chosen_slides(plan):
+                    shared.add(slide, self._prepared(slide))
                 title, runs = plan.title, shared.runs
         if not runs:
             raise UnreadableError(f"{self.name}: a page needs at least one slide with a cluster")
@@ -122,7 +122,7 @@ class LessonRuns:
         """Return a class plan, and the run of each slide for a handout with or without ``answers``."""
         plan = self._plan(accepts_page=not answers)
         with _as_unreadable(Path(self.file)):
-            return plan, [self._prepared(slide) for slide in plan.slides]
+            return plan, [self._prepared(slide) for slide in self._chosen_slides(plan)]
 
     def is_logs_only(self) -> bool:
         """Return whether the run is a slide whose pictures show only the logs."""
@@ -140,15 +140,18 @@ class LessonRuns:
                 f"{self.name} is {self.kind.about}, and only class plans have stops. Leave out --stops."
             )
         plan, pages = self._plan(), []
-        for at in self._chosen(len(plan.slides)):
+        for slide in self._chosen_slides(plan):
             with _as_unreadable(Path(self.file)):
-                slide = plan.slides[at]
                 pages += result_of(stop_pages(slide.shown_title, self._prepared(slide)))
         if not any(page.sides or page.image or page.result for page in pages):
             raise UnreadableError(
                 f"{self.name}: there are no stops to export. Only slides with a cluster have stops."
             )
         return plan.title, pages
+
+    def _chosen_slides(self, plan: ClassPlan) -> Iterable[Slide]:
+        slides = [plan.slides[at] for at in self._chosen(len(plan.slides))]
+        return counting_bar("Reading", "slides", slides)
 
     def _chosen(self, count: int) -> range:
         """Return a range with the index of the chosen step or slide, or all indexes if none is chosen."""

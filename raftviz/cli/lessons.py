@@ -20,6 +20,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
+from raftviz.system.progress_bar import counting_bar
 from raftviz.system.terminal_command import terminal_command
 from raftviz.teaching.classes.plan_check import picture_warnings
 from raftviz.teaching.classes.prepared_slide import SlideError
@@ -166,7 +167,10 @@ def check(
     """
     sources = _sources_in(files) if files else _shipped_sources()
     names = _linkable_names(sources)
-    wrong = {source: check_with_homework(source, names, seeds or 0) for source in sources}
+    wrong = {
+        source: check_with_homework(source, names, seeds or 0)
+        for source in counting_bar("Checking", "files", sources)
+    }
     sound = {
         source: catalog.read_file(source)
         for source in sources
@@ -182,7 +186,7 @@ def check(
     findings = {source: _Findings(wrong[source], pictures.get(source, [])) for source in sources}
     if not step:
         folders = [*dict.fromkeys(source.parent for source in sources if isinstance(source, Path))]
-        for source, lesson in sound.items():
+        for source, lesson in counting_bar("Looking for warnings", "lessons", sound.items()):
             findings[source].warnings = _warnings(lesson, pointed.get(source, []), folders)
             findings[source].notes = find_fragile_answers(lesson)
         for source in sources:
@@ -233,7 +237,7 @@ def _sources_in(paths: tuple[Path, ...]) -> list[LessonSource]:
 def _linkable_names(sources: list[LessonSource]) -> set[str]:
     """Return the names of the lessons and steps to which the checked files can link."""
     own = (source for source in sources if isinstance(source, Path) and not catalog.is_plan(source))
-    names = catalog.names_of([*catalog.all_lessons(), *map(catalog.read_listed_file, own)])
+    names = catalog.linkable_names(own)
     return {*names, *(source.name for source in sources if not isinstance(source, Path))}
 
 
@@ -302,7 +306,7 @@ def _save_pictures(
     pictures: dict[LessonSource, list[dict[str, str]]] = {source: [] for source in sound}
     for source, saved in pictures.items():
         try:
-            saved.extend(saving_pictures(source, folder, step))
+            saved.extend(counting_bar("Saving", "pictures", saving_pictures(source, folder, step)))
         except ScriptError as error:
             wrong[source].append(LessonFault(error.line, error.message))
     return pictures

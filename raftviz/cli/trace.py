@@ -13,7 +13,7 @@ from raftviz.files.output_file import OutputFile
 from raftviz.files.scenario_files import UnreadableError
 from raftviz.files.trace_files import FORMATS, Export, format_of
 from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import progress_bar
+from raftviz.system.progress_bar import run_with_progress
 
 
 @click.command()
@@ -55,6 +55,5 @@ def trace(
     outcome, _ = outcome_of(source, seed)
     with output.writing(file) as path:
         writer = Export(outcome.history, outcome.title, path, form, is_marked=True)
-        for _ in progress_bar(writer.working(), unit="", disable=None, leave=False):
-            pass
+        run_with_progress("Writing", writer)
     output.print_saved(file, f"Wrote {counted(writer.event_count, 'event')} to {out}.")

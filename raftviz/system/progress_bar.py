@@ -25,6 +25,13 @@ def progress_bar(work: Iterable[Any] | None = None, **options: Any) -> "tqdm[Any
     return tqdm(work, **options)
 
 
+def counting_bar(words: str, unit: str, items: Iterable[Any] | None = None) -> "tqdm[Any]":
+    """Return a progress bar that counts ``unit``, such as “slides”, and appears only if the work takes long."""
+    return progress_bar(
+        items, desc=words, unit=f" {unit}", delay=_SILENT_S, leave=False, disable=None
+    )
+
+
 class Work(Protocol):
     """A task that runs in small steps."""
 

@@ -14,6 +14,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication
 
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.progress_bar import counting_bar
 from raftviz.system.text_file import decode_text
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault, PointerWarning
 from raftviz.teaching.lessons.library.source import LessonText
@@ -73,7 +74,7 @@ class PointerCheck:
         student, text, is_solved = CuriousStudent(self._window), self._text, False
         pictures = student.resting_pictures(text, step) if step else student.all_pictures(text)
         try:
-            for picture in pictures:
+            for picture in counting_bar(f"Playing {text.name}", "pictures", pictures):
                 is_solved |= self._run.current.is_done if step else self._run.is_finished
                 yield from self.faults_at(picture)
         except ScriptError as error:

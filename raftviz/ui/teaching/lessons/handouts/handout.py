@@ -14,6 +14,7 @@ from raftviz.files.export_marks import ANSWERS_GENERATOR, HANDOUT_GENERATOR, Tex
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.progress_bar import counting_bar
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.ui.base.qt.pdf_pages import Paginator, PdfPages
 from raftviz.ui.base.session.app_context import AppContext
@@ -69,7 +70,8 @@ def write_handout(
     question of each lesson has its text and picture. Raises OSError, or ScriptError if a lesson has an error.
     """
     steps = _exporting(title, parts, path.suffix, answers=answers, is_brief=is_brief)
-    data, warning = result_of(steps)
+    with counting_bar("Writing", "parts") as bar:
+        data, warning = result_of(steps, bar.update)
     write_atomically(path, data)
     return warning
 
