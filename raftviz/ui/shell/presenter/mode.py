@@ -182,23 +182,23 @@ class PresenterMode(QObject):
         from raftviz.ui.shell.presenter.pen import Pen
 
         window, plans = self._window, self._plans
-        plans.begin_talk()
-        if plans.show is not None:  # The class begins with its slide.
-            window.context.controller.comparing.stop()
-        self._before = window.windowState(), window.normalGeometry()
-        self._own_theme = window.theme
-        self.showing = plans.is_presenting = True
         with window.stage.batch():
+            plans.begin_talk()
+            if plans.show is not None:  # The class begins with its slide.
+                window.context.controller.comparing.stop()
+            self._before = window.windowState(), window.normalGeometry()
+            self._own_theme = window.theme
+            self.showing = plans.is_presenting = True
             plans.changed.emit()
             self._show_frame(shown=False)
             self._wear(PROJECTOR)
             window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
-        window.canvas.setFocus()
-        self.pen = self.pen or Pen(window)
-        self.screens_filled.emit()
-        if plans.show is not None:
-            plans.show.begin_class()
-        plans.slide_shown.emit()
+            window.canvas.setFocus()
+            self.pen = self.pen or Pen(window)
+            self.screens_filled.emit()
+            if plans.show is not None:
+                plans.show.begin_class()
+            plans.slide_shown.emit()
         mode = Mode("Exit presenter mode", lambda: self.showing, self._end_if_confirmed)
         window.context.modes.enter(mode, has_hint=True)
         if plans.shows_chapters:

@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.edits import add_bookmark
 from raftviz.ui.base.widgets.panel import LazyPanel
 from raftviz.ui.stage import widget as stage_widget
 from raftviz.ui.teaching.lessons.column import step_page
@@ -85,6 +86,14 @@ def test_the_stage_reads_a_new_slide_once(talk: Person, spy: Spy) -> None:
     states = spy(stage_widget, "stage_state")
     open_slide(talk, 1)
     assert states.call_count == 1
+
+
+def test_presenting_chapters_lays_out_the_stage_once(person: Person, spy: Spy) -> None:
+    person.elect()
+    add_bookmark(person.session, "Elected")
+    frames = spy(person.window.canvas, "show_frame")
+    person.window.presenter.toggle()
+    assert frames.call_count == 1
 
 
 def test_the_ring_behind_a_title_gets_only_its_final_size(talk: Person, spy: Spy) -> None:
