@@ -49,10 +49,13 @@ _PARTS = _PLACES / STEPS
 _AHEAD = _PLACES - _PLACES[:, None]
 """How far each column is ahead of each row."""
 
-_MOVE_COSTS = np.where((_AHEAD >= 0) & (_AHEAD <= _FASTEST), 8 * (_AHEAD - 1) ** 2, np.inf)
-"""What it costs to move from the place of a row to that of a column. An even speed is free."""
+_TARGETS = np.minimum(_PLACES[:, None] + np.arange(_FASTEST + 1), STEPS)
+"""For the place of each row, the places that a token can reach in one step."""
 
-_SKIPPED = np.where((_AHEAD > 1) & (_AHEAD <= _FASTEST), 0.5, 0.0)
+_MOVE_COSTS = 8 * (_TARGETS - _PLACES[:, None] - 1) ** 2
+"""What each of these moves costs. An even speed is free."""
+
+_SKIPPED = np.where(_TARGETS - _PLACES[:, None] > 1, 0.5, 0.0)
 """For the moves that skip places, how much the first and the last skipped place count."""
 
 _AROUND = np.array([[-0.5], [0.5]])
@@ -276,14 +279,14 @@ def _path(costs: NDArray[np.float64], past: Sequence[int] = ()) -> list[int]:
     A token that hurries also pays for the places that it skips. Otherwise, it would cut the corner of another one.
     """
     after, before = np.roll(costs, -1, 1), np.roll(costs, 1, 1)
-    move_costs = _MOVE_COSTS + _SKIPPED * (after[:-1, :, None] + before[1:, None, :])
+    move_costs = _MOVE_COSTS + _SKIPPED * (after[:-1, :, None] + before[1:, _TARGETS])
     costs = costs + _AHEAD**2
     remaining, moves = costs[STEPS], []
     for step in reversed(range(max(0, len(past) - 1), STEPS)):
-        choices = remaining + move_costs[step]
+        choices = remaining[_TARGETS] + move_costs[step]
         moves.append(choices.argmin(1))
         remaining = costs[step] + choices[_PLACES, moves[-1]]
     path = [*past] or [int(remaining.argmin())]
     for move in reversed(moves):
-        path.append(int(move[path[-1]]))
+        path.append(int(_TARGETS[path[-1], move[path[-1]]]))
     return path
