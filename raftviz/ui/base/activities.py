@@ -99,7 +99,7 @@ class Activities(QObject):
         self._context, self._controller, self._filing = context, context.controller, filing
         self._parts: list[Callable[[], Resume | None]] = []
         self.is_at_home = False
-        self.following = Activity.RUN
+        self.following: Activity | None = None
         """While the parts are put away, the activity that comes next."""
         self._begun = Occupation(Activity.RUN)
         self.suspended: list[Suspension] = []
@@ -213,12 +213,12 @@ class Activities(QObject):
     # Suspend and resume
 
     def _suspend(self, following: Activity) -> None:
-        self.following = following
+        before, self.following = self.following, following
         occupation, run = self.occupation, self._filing.own_run
         parts = *self._parts, self._context.arrangement.suspend, self._controller.suspend
         with self._stage_batch():
             resumes = [resume for suspend in reversed(parts) if (resume := suspend())]
-        self._begun = Occupation(Activity.RUN)
+        self._begun, self.following = Occupation(Activity.RUN), before
         if occupation.title and (run or occupation.activity is not Activity.RUN):
             self._keep(Suspension(occupation, run, resumes[::-1]))
 

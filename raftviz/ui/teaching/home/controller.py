@@ -260,7 +260,8 @@ class HomeController(QObject):
 
     def _refresh(self) -> None:
         """Show the sheet again after a change of the student, the progress, the lessons or the recent files."""
-        if (page := self.page) is not None and self.is_shown:
+        is_leaving = self._activities.following is not None
+        if (page := self.page) is not None and self.is_shown and not is_leaving:
             focus: QWidget | None = page.focusWidget()
             name, message = "" if focus is None else focus.objectName(), page.message.text()
             self.show_sheet(page.sheet.id)

@@ -16,6 +16,8 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.stage.widget import Stage
+from raftviz.ui.teaching.home.entrances import LEARN
+from raftviz.ui.teaching.home.page import HomePage
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
@@ -65,6 +67,14 @@ def test_the_start_of_a_lesson_fills_its_panel_once(window, calls_of):
     pages = calls_of(StepPage, "show_step")
     window.lessons.open("split-votes")
     assert len(pages) == 1
+
+
+def test_leaving_the_course_page_for_another_lesson_does_not_rebuild_it(window, calls_of):
+    window.lessons.open("split-votes")
+    window.home.show_at(LEARN)
+    sheets = calls_of(HomePage, "show_sheet")
+    window.home.open_lesson("who-may-lead")
+    assert sheets == []
 
 
 def test_finding_a_shipped_lesson_opens_no_other_lesson(calls_of):
