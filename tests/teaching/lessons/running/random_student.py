@@ -74,6 +74,8 @@ class RandomStudent:
                 self._answer()
             elif is_new:
                 self._detour()
+            elif step.open_fix:
+                run.blocks.finish_fix()
             else:
                 self._follow_screen()
 
