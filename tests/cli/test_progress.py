@@ -36,6 +36,7 @@ def bars(monkeypatch, tmp_path):
         ("lessons check a.md --pictures saved", {"Saving"}),
         ("lessons handout a.md a.html", {"Writing"}),
         ("lessons handout a.plan.md a.html", {"Reading"}),
+        ("lessons exam a.pdf --questions 1", {"Choosing questions"}),
         ("export a.md a.html", {"Reading", "Writing"}),
     ],
 )

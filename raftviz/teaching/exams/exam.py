@@ -10,6 +10,7 @@ from msgspec import Meta
 
 from raftviz.system.generators import result_of
 from raftviz.system.plurals import counted
+from raftviz.system.progress_bar import counting_bar
 from raftviz.teaching.exams.question import QUESTION_POINTS, ExamQuestion, drawing_question
 from raftviz.teaching.puzzles.kinds import PUZZLES
 from raftviz.teaching.rounds.topics import BOXES, SUBJECTS, TOPICS
@@ -148,5 +149,6 @@ def drawing_exam(
 
 
 def draw_exam(choices: ExamChoices, title: str = TITLE) -> Exam:
-    """Return the result of ``drawing_exam`` without pauses."""
-    return result_of(drawing_exam(choices, {}, title))
+    """Return the result of ``drawing_exam`` without pauses. If this takes long, show a progress bar."""
+    with counting_bar("Choosing questions", "steps") as bar:
+        return result_of(drawing_exam(choices, {}, title), bar.update)
