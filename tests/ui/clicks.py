@@ -265,14 +265,13 @@ def slides(user):
 
 def demo(user):
     from raftviz.core.session.edits import add_bookmark
+    from raftviz.core.session.session import Session
     from raftviz.core.sim.actions.types import Crash, Request, Restart, SetOption
+    from raftviz.core.sim.settings import Settings
     from raftviz.core.sim.units import ms
 
-    user.window.home.page.cluster.tools.click()
-    controller = user.window.controller
-    controller.pause()
-    session = controller.session
-    start_us = session.time_us
+    controller, session = user.window.controller, Session.of_settings(Settings())
+    controller.open(session)
     for number, action in enumerate((Request("x=1", 1), Crash(2), Request("y=2", 1), Restart(2))):
         session.advance_to(session.time_us + ms(500))
         controller.dispatch(action)
@@ -283,7 +282,7 @@ def demo(user):
         user.command("present")
         user.wait(0.5)
     for nth, is_on in zip(TIMES, (True, False), strict=True):
-        controller.seek(start_us + ms(100))
+        controller.seek(ms(100))
         controller.dispatch(SetOption("pre_vote", is_on))
         user.wait(0.5)
         offer = user.window.repeat_offer
