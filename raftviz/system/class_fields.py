@@ -1,7 +1,6 @@
 """List or change the fields of a class, whether attrs or msgspec defines it."""
 
 from collections.abc import Mapping
-from functools import cache
 from typing import Any, NamedTuple, TypeVar
 
 import attrs
@@ -22,7 +21,6 @@ def has_fields(kind: object) -> bool:
     return isinstance(kind, type) and (issubclass(kind, msgspec.Struct) or attrs.has(kind))
 
 
-@cache
 def fields_of(kind: type) -> Mapping[str, ClassField]:
     """Return the fields that the constructor takes, by name and in their order."""
     if attrs.has(kind):

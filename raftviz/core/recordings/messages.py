@@ -24,6 +24,8 @@ _SERVERS = {"candidate_id": SERVER, "leader_id": SERVER_OR_NOBODY}
 
 _TABLES = {kind: table_of(kind, **_SERVERS) for kind in MESSAGE_TYPES.values()}
 
+_CLASS_FIELDS = {kind: fields_of(kind) for kind in MESSAGE_TYPES.values()}
+
 _COMMAND = ("command", "client", "serial", "session")
 
 FIELDS: dict[type, tuple[str, ...]] = {
@@ -94,7 +96,7 @@ def decode_message(
         elif name in _SERVERS and kind is not NotLeader and sender > 0:
             values[name] = sender
         else:
-            field = fields_of(kind)[name]
+            field = _CLASS_FIELDS[kind][name]
             if field.default is attrs.NOTHING:
                 unknown.append(name)
                 values[name] = (field.type or int)()  # 0, False or an empty value
