@@ -26,7 +26,7 @@ def test_before_raft_only_servers_that_accept_a_booking_offer_it() -> None:
 
 @pytest.mark.long
 def test_before_raft_the_status_bar_names_no_guarantee(person: Person) -> None:
-    view_of(person, "why-agree", 5)
+    view_of(person, "why-agree", 4)
     person.session.dispatch(acts.Request("book Dan", target=3))
     person.window.context.actions["play"].trigger()
     play(person)

@@ -2,7 +2,7 @@
 
 import re
 
-from raftviz.core.sim.host import CRASHED
+from raftviz.core.sim.host import CRASHED, Host
 from raftviz.raft.server import Candidate, Leader, PreCandidate
 from raftviz.ui.stage.logs.pieces import FactsLook, ListPointerLook, NoteLook
 from tests.ui.stage.card_check import is_waiting_read
@@ -112,7 +112,9 @@ def _true_lines(row, hosts, moment, ring):
     is_displaced = (
         named and row.note and (row.note.harm_lines or _DECISION.search(row.note.lines[0]))
     )
-    counts = [] if is_displaced else [*_votes(host, members, named)]
+    counts = (
+        [] if is_displaced else [*_votes(host, members, named, _is_defeated(host, hosts, moment))]
+    )
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment, named)
     if not (changes or _log(host).snapshot_index) and host.id not in members.members:
@@ -186,13 +188,26 @@ def _beside_tally(host, servers, members, named, label):
     return _need(servers, members, label[:-1] if "votes" in label else "acknowledgment")
 
 
-def _votes(host, members, named):
+def _is_defeated(host, hosts, moment):
+    """Return whether another server has won a candidate's term, so that no number of votes would do."""
+    afters = (record.after for record in moment.branch.records(0, moment.count))
+    servers = (it.server for it in (*hosts.values(), *afters) if isinstance(it, Host))
+    term = host.server.current_term
+    return isinstance(host.server.role, Candidate) and any(
+        server.log.last_term == term or (server.current_term == term and server.leader_id)
+        for server in servers
+    )
+
+
+def _votes(host, members, named, is_defeated):
     role = host.server.role
     if host.is_up and isinstance(role, Candidate | PreCandidate):
         names, need = _count(role.granted, members)
         noun = "vote" if isinstance(role, Candidate) else "pre-vote"
+        need = "" if is_defeated else need
         if brief := _beside_tally(host, role.granted, members, named, f"{noun}s"):
-            yield brief
+            if not is_defeated:
+                yield brief
         elif names == f"S{host.id}":
             yield f"has its own {noun}{need}"
         else:

@@ -254,8 +254,6 @@ def test_a_presented_lesson_follows_a_tied_vote_first(person: Person, tmp_path: 
     player.finish_search()
     press(person, "present-next")
     assert person.session.violations
-    assert player.endings is None
-    press(person, "present-next")
-    assert player.endings.isVisible()
+    assert player.endings is None  # A lesson's diagrams never open by themselves.
     press(person, "present-next")
     assert person.session is lessons.run.session
