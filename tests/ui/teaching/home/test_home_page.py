@@ -56,9 +56,9 @@ def test_each_command_of_an_entrance_has_a_picture() -> None:
     assert {id_ for ids in sections for id_ in ids} <= MOTIFS.keys()
 
 
-def test_teach_shows_four_jobs(person: Person) -> None:
+def test_teach_shows_five_jobs(person: Person) -> None:
     tiles = [button for button in person.home("teach").values() if isinstance(button, Tile)]
-    titles = ["Teach a class…", "Assign homework…", "Grade…", "Print an exam…"]
+    titles = ["Teach a class…", "Prepare a demo", "Assign homework…", "Grade…", "Print an exam…"]
     assert [tile.title.text() for tile in tiles] == titles
 
 
