@@ -72,7 +72,12 @@ from raftviz.ui.stage.model.cards.state_machines import (
     values_name,
 )
 from raftviz.ui.stage.model.cards.storage import DiskShelf, disk_shelf
-from raftviz.ui.stage.model.cards.waits import lagging_learners, shows_saving, skipped_followers
+from raftviz.ui.stage.model.cards.waits import (
+    has_lost_election,
+    lagging_learners,
+    shows_saving,
+    skipped_followers,
+)
 from raftviz.ui.stage.model.state import StageState
 
 _MOST_TICKETS = 30
@@ -289,7 +294,8 @@ class RowBuilder:
                 skipped_followers(state, host.server),
             )
             owner, read = index_owner if indexes else "", read_flag(state, host)
-            basis = shown, lines, indexes, owner, incoming, commits, clients, tally, lagging, read
+            count = tally, has_lost_election(state, host)
+            basis = shown, lines, indexes, owner, incoming, commits, clients, count, lagging, read
             if last is None or last[0] is not host or last[1] != basis:
                 skipped = shown_skips(state, host)
                 body = _body(state, host, known_commit(state, host))

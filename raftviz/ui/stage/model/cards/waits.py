@@ -13,7 +13,7 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount
 from raftviz.core.sim.whiteboard import has_held_write
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Leader, PreCandidate, Server
+from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.model.cards.known_commits import waiting_reads
 from raftviz.ui.stage.model.servers import is_candidate
@@ -70,6 +70,14 @@ def waits_of(state: StageState, host: Host) -> Iterator[str]:
         yield AWAITS_APPLY.format(server.last_applied + 1)
 
 
+def has_lost_election(state: StageState, host: Host) -> bool:
+    """Return whether a server is a candidate in a term that another server has won."""
+    server = host.server
+    return type(server.role) is Candidate and has_had_leader(
+        state.moment, state.all_hosts, server.current_term
+    )
+
+
 def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
     """If a server is a candidate, yield whose votes it has, and how many more it needs."""
     if "votes" not in state.details or not is_candidate(host):
@@ -82,9 +90,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         return
     cluster = known_cluster(state.moment, host.id)
     (count,) = counts_at(state.moment, host).values()
-    is_defeated = not is_pre_vote and has_had_leader(
-        state.moment, state.all_hosts, server.current_term
-    )
+    is_defeated = has_lost_election(state, host)
     if _is_on_ring(state, server, count):
         if _tells_need(state, count) and not is_defeated:
             yield _need(count, noun)

@@ -297,3 +297,10 @@ def test_a_reused_card_of_the_leader_follows_the_log_of_a_learner():
     for moment in moments(after(f"{LEARNS}; copy S3 -> S4 up to 2")):
         state = stage_state(moment, before=state)
         assert logs_table(state, builder=builder).rows == logs_table(state).rows
+
+
+def test_a_reused_card_of_a_candidate_follows_the_win_of_its_rival():
+    builder, state = RowBuilder(), None
+    for moment in moments(after(f"{ASKS}; elect S3 with S4 S5")):
+        state = stage_state(moment, before=state)
+        assert logs_table(state, builder=builder).rows == logs_table(state).rows
