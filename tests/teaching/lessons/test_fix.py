@@ -1,5 +1,6 @@
 """The directive ``{fix}``: its syntax, the outcomes of its rules, and its checks."""
 
+import attrs
 import pytest
 
 from raftviz.core.scenario.action_grammar import act_from_text
@@ -9,9 +10,11 @@ from raftviz.teaching.lessons.model.evidence import step_ids
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.attacks import attack_for
-from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
+from raftviz.teaching.lessons.running.hidden_variants import hidden_variants, is_bug_hunt
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.decisions.missing_rule import change_of
+from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_fixes import (
     ATTACK,
     BODY,
@@ -95,6 +98,14 @@ def test_a_trial_leaves_the_lessons_run_alone():
 def test_a_link_below_the_fix_does_not_turn_the_attack_into_a_bug_hunt():
     run = start_lesson(BODY, HEAD)
     assert not hidden_variants(run.lesson, run.steps)
+
+
+def test_no_shipped_lesson_with_a_fix_is_a_bug_hunt():
+    lessons = [it.lesson for it in shipped_lessons() if any(step.fix for step in it.lesson.steps)]
+    assert lessons
+    for found in lessons:
+        last = attrs.evolve(LessonRun(found).current, step=found.steps[-1])
+        assert not is_bug_hunt(found, {len(found.steps) - 1: last}), found.name
 
 
 def test_after_a_detour_a_resumed_lesson_does_not_call_the_solution_the_students_attack():
