@@ -280,8 +280,13 @@ def test_the_column_and_the_card_tell_a_harm(window, cause_harm) -> None:
 
 
 def test_a_card_keeps_the_reason_for_its_vote(window, cause_harm) -> None:
-    cause_harm()
+    cause_harm("Try [this bug](variant:no_log_check).")
     assert window.logs.table.rows[1].note.lines[1:]
+
+
+def test_a_card_gives_no_reason_for_its_vote_while_the_bug_is_a_secret(window, cause_harm) -> None:
+    cause_harm(is_hunt=True)
+    assert window.logs.table.rows[1].note.lines == ("✓ votes for S3",)
 
 
 def test_a_card_keeps_a_note_that_the_author_quotes(window, cause_harm) -> None:
