@@ -71,7 +71,7 @@ _CARD, _SHORT_CARD = 69, 47
 _LEAST_CARD = 32
 """The text shrinks to keep a card this wide. A narrower card has no row of buttons."""
 
-_ZOOMED, _ZOOMED_CARD = 0.8, 26
+_ZOOMED, _ZOOMED_CARD = 0.75, 26
 """In free play, enlarged text keeps this part of the wanted size, as long as a card stays this wide.
 
 The cards give up columns, their buttons and their second line for it.
