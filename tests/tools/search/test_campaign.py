@@ -128,7 +128,7 @@ def test_a_failing_seed_is_reported_with_its_replay_command(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     outcomes = [SeedOutcome(7, 300, ("log_matching",)), SeedOutcome(3, 300, ())]
-    monkeypatch.setattr(lab, "campaign", lambda *_: iter(outcomes))
+    monkeypatch.setattr("raftviz.cli.campaign.run_campaign", lambda *_: iter(outcomes))
     result = CliRunner().invoke(cli.main, ["campaign", "--seeds", "2", "--events", "300", "--json"])
     assert result.exit_code == 1
     assert json.loads(result.stdout)["violations"] == [
