@@ -84,8 +84,16 @@ def test_a_long_word_makes_no_window_larger_than_its_output(teacher):
     teacher.expect(USUAL, slide=LONG_WORD)
 
 
-def test_a_cluster_without_a_class_fills_the_laptop_and_keeps_its_menus(tmp_path):
+def test_a_run_with_bookmarks_uses_both_outputs(tmp_path):
     with open_raftviz("split-vote", tmp_path) as teacher:
+        teacher.expect(is_maximized=True)
+        teacher.desktop.press("F11")
+        teacher.expect(USUAL, has_notes=True)
+
+
+def test_a_run_without_bookmarks_fills_the_laptop_and_keeps_its_menus(tmp_path):
+    (tmp_path / "plain.raft").write_text("raft 1\ncluster 5\nuntil any_leader\n", encoding="utf-8")
+    with open_raftviz("plain.raft", tmp_path) as teacher:
         press = teacher.desktop.press
         size = teacher.expect(is_maximized=True)["size"]
         press("F11")
