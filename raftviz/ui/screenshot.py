@@ -135,6 +135,7 @@ def _lay_out(window: MainWindow, options: ScreenshotOptions) -> None:
     if window.layouts.name != layout:
         window.layouts.choose(layout)
     if layout == PRESENTER:
+        window.class_plans.end_talk()  # A talk would begin with its first chapter, not at the chosen time.
         # The presenter layout fills the screen. The screenshot has its own size, so end the
         # full-screen mode.
         window.setWindowState(Qt.WindowState.WindowNoState)
