@@ -26,6 +26,8 @@ pytestmark = pytest.mark.slow
 
 TEXT = HEAD + CRASH + PREDICTION
 
+CHANGED_PREDICTION = PREDICTION.replace("```{predict}", "```{do}\nheal\n```\n\n```{predict}", 1)
+
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
@@ -114,9 +116,16 @@ def test_a_change_in_another_step_keeps_the_answer_and_gives_no_points(in_step_2
 
 
 def test_a_changed_step_begins_again(in_step_2, path) -> None:
-    path.write_text(TEXT + CRASH.replace("# ", "", 1), encoding="utf-8")
+    path.write_text(HEAD + CRASH + CHANGED_PREDICTION, encoding="utf-8")
     run = reopen(in_step_2)
     assert (run.number, run.steps[0].is_skipped) == (1, True)
+
+
+def test_a_step_with_a_new_last_task_keeps_its_answer(in_step_2, path) -> None:
+    in_step_2.steps.answer(1)
+    path.write_text(TEXT + CRASH.replace("# ", "", 1), encoding="utf-8")
+    (answer,) = reopen(in_step_2).current.answers.values()
+    assert (answer.value, answer.is_own, shown_notice(in_step_2)) == (1, True, "")
 
 
 def test_changes_that_do_not_fit_lead_to_the_start_of_their_step(in_step_2, path) -> None:
@@ -132,9 +141,9 @@ def test_changes_that_do_not_fit_lead_to_the_start_of_their_step(in_step_2, path
 class TestChangedLesson:
     @pytest.fixture
     def changed(self, in_step_2, path) -> LessonController:
-        """The student returns to a lesson with a new first step, in which the student's step has a new task."""
-        added, task = "# Added\n\nA text.\n\n", CRASH.replace("# ", "", 1)
-        path.write_text(HEAD + added + CRASH + PREDICTION + task, encoding="utf-8")
+        """The student returns to a lesson with a new first step, in which the student's step begins differently."""
+        added = "# Added\n\nA text.\n\n"
+        path.write_text(HEAD + added + CRASH + CHANGED_PREDICTION, encoding="utf-8")
         reopen(in_step_2)
         return in_step_2
 
@@ -162,7 +171,8 @@ class TestChangedLesson:
 
     def test_a_finished_step_stays_finished(self, lessons, path) -> None:
         crash_leader(lessons)
-        path.write_text(HEAD + CRASH + "```{do}\nheal\n```\n" + PREDICTION, encoding="utf-8")
+        changed = CRASH.replace("```{until}", "```{do}\nheal\n```\n\n```{until}", 1)
+        path.write_text(HEAD + changed + PREDICTION, encoding="utf-8")
         run = reopen(lessons)
         assert (run.steps[0].is_done, run.number, shown_notice(lessons)) == (True, 1, PLACE_IS_GONE)
 
