@@ -69,6 +69,8 @@ def start(monkeypatch: pytest.MonkeyPatch):
     "name", [name for name in COMMANDS if not name.startswith("desktop") or sys.platform == "linux"]
 )
 def test_no_error_in_a_command_leads_to_exit_code_1(name, start, monkeypatch) -> None:
+    if " " not in name:  # The main group would return a new copy of the command.
+        monkeypatch.setattr(commands.main, "get_command", lambda *_: COMMANDS[name])
     monkeypatch.setattr(COMMANDS[name], "params", [])
     for error, code in ERRORS:
         monkeypatch.setattr(COMMANDS[name], "callback", raising(error))
