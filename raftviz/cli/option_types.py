@@ -3,8 +3,9 @@
 import itertools
 import re
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
+from pkgutil import resolve_name
 from typing import Any
 
 import click
@@ -93,15 +94,33 @@ jobs_option = click.option(
 
 
 class SubcommandGroup(click.Group):
-    """A command with commands of its own, such as ``raftviz lessons``."""
+    """A command with commands of its own, such as ``raftviz lessons``.
 
-    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
+    ``places`` says where to find the commands in other modules. Each is imported only when it's needed.
+    """
+
+    def __init__(self, *, places: Mapping[str, str] | None = None, **options: Any) -> None:
+        super().__init__(**options)
+        self._places = places or {}
+
+    def list_commands(self, ctx: click.Context) -> list[str]:  # noqa: ARG002
+        """Return the names of all commands."""
+        return sorted([*self.commands, *self._places])
+
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        """Return the command with this name, if there is one."""
+        place = self._places.get(cmd_name)
+        return resolve_name(place) if place else super().get_command(ctx, cmd_name)
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """List the commands with their whole summaries. click would cut them off in a narrow terminal."""
-        commands = sorted(self.commands.items())
+        summaries = [
+            (name, command.get_short_help_str(sys.maxsize))
+            for name in self.list_commands(ctx)
+            if (command := self.get_command(ctx, name))
+        ]
         with formatter.section("Commands"):
-            formatter.write_dl(
-                [(name, it.get_short_help_str(sys.maxsize)) for name, it in commands]
-            )
+            formatter.write_dl(summaries)
 
 
 class TypedGroup(click.Group):

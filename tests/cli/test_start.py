@@ -27,7 +27,8 @@ def own_modules(*words):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("line", "most"), [("--help", 40), ("run split-vote", 260), ("put --help", 200)]
+    ("line", "most"),
+    [("--help", 40), ("run split-vote", 260), ("put --help", 200), ("lessons new --help", 540)],
 )
 def test_a_command_imports_few_modules(line, most):
     assert 0 < len(own_modules(*line.split())) <= most
