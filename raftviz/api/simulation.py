@@ -7,6 +7,7 @@ language, so a program can do what a scenario can do, and gets the same error me
 import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from html import escape
 from pathlib import Path
 
@@ -40,7 +41,7 @@ from raftviz.core.sim.server_settings import heartbeat_warning
 from raftviz.core.sim.units import in_ms
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import run_with_progress
+from raftviz.system.progress_bar import run_with_progress, with_progress
 from raftviz.system.text_rules import elided
 
 # Many programs need no files and no sentences, so these modules are imported when they are used.
@@ -245,7 +246,8 @@ class Simulation:
     @property
     def events(self) -> list[EventRow]:
         """All events so far, as dictionaries with the keys time_ms, server, role, term and sentence."""
-        self._events += map(self._event, range(len(self._events), len(self._session.branch)))
+        numbers = range(len(self._events), len(self._session.branch))
+        self._events += map(self._event, with_progress("Describing", "events", numbers))
         return self._events.copy()
 
     def _event(self, number: int) -> EventRow:
@@ -353,7 +355,7 @@ class Simulation:
 def _restored(text: str, server_aliases: dict[str, int]) -> Simulation:
     """Return the simulation of a saved session. Pickles contain the name of this function."""
     with as_error(ScriptError):
-        session = Session.of_scenario(parse_scenario(text))
+        session = Session.of_scenario(parse_scenario(text), partial(run_with_progress, "Running"))
     session.server_aliases = dict(server_aliases)
     return Simulation._of(session)  # noqa: SLF001 - a part of this class
 

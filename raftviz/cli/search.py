@@ -186,15 +186,16 @@ def run_until_stopped(
 
 def _progress_bar(unit: str, *, shown: bool) -> Callable[[SearchProgress], None]:
     """Return a function that shows the progress of a search in the terminal."""
-    bar = progress_bar(unit=unit, disable=None if shown else True, leave=False)
+    # Without ``miniters``, the bar would freeze while a run is shortened, because the count stays the same.
+    bar = progress_bar(unit=unit, disable=None if shown else True, leave=False, miniters=0)
 
     def show(progress: SearchProgress) -> None:
-        bar.update((progress.states or progress.runs) - bar.n)
         if progress.phase == SHRINKING:
             length = counted(progress.acts, "action")
             bar.set_description(f"shortening the run: {length}", refresh=False)
         else:
             bar.set_description("searching", refresh=False)
+        bar.update((progress.states or progress.runs) - bar.n)
 
     return show
 

@@ -1,12 +1,14 @@
 """A progress bar for the terminal."""
 
 import time
-from collections.abc import Generator, Iterable
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from threading import RLock
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 if TYPE_CHECKING:
     from tqdm import tqdm
+
+_Item = TypeVar("_Item")
 
 _SILENT_S = 1.0
 """A task that ends sooner shows no progress bar, and never imports its library."""
@@ -30,6 +32,17 @@ def counting_bar(words: str, unit: str, items: Iterable[Any] | None = None) -> "
     return progress_bar(
         items, desc=words, unit=f" {unit}", delay=_SILENT_S, leave=False, disable=None
     )
+
+
+def with_progress(words: str, unit: str, items: Sequence[_Item]) -> Iterator[_Item]:
+    """Yield the items. Unlike ``counting_bar``, this costs nothing unless the work takes long."""
+    deadline = time.monotonic() + _SILENT_S
+    for done, item in enumerate(items):
+        if time.monotonic() >= deadline:
+            rest = items[done:]
+            yield from progress_bar(rest, desc=words, unit=f" {unit}", leave=False, disable=None)
+            return
+        yield item
 
 
 class Work(Protocol):

@@ -50,3 +50,18 @@ def test_a_simulation_shows_its_progress(bars):
     simulation.run(ms=300)
     simulation.save("a.jsonl")
     assert bars == ["Running", "Writing"]
+
+
+def test_a_simulation_shows_its_progress_while_it_describes_events(bars):
+    simulation = Simulation()
+    simulation.run(ms=300)
+    assert simulation.events
+    assert bars[-1] == "Describing"
+
+
+def test_a_new_branch_shows_its_progress(bars):
+    simulation = Simulation()
+    simulation.run(ms=300)
+    bars.clear()
+    simulation.branch()
+    assert bars == ["Running"]

@@ -130,17 +130,20 @@ class Session(HistoryCursor):
         return session
 
     @classmethod
-    def of_scenario(cls, scenario: "Scenario") -> "Session":
+    def of_scenario(
+        cls, scenario: "Scenario", play: "Callable[[ScenarioRunner], None] | None" = None
+    ) -> "Session":
         """Run a scenario to its end, and return a session that shows the start of the scenario.
 
-        Raises ScriptError if a statement cannot be run.
+        Pass ``play`` to run it in your own way, such as with a progress bar. Raises ScriptError if a
+        statement can't be run.
         """
         from raftviz.core.scenario.runner import ScenarioRunner
 
         player = ScenarioRunner(scenario)
         checker = Checker(player.history)
         player.watch(checker)
-        player.play()
+        (play or ScenarioRunner.play)(player)
         return cls.of_player(player, checker)
 
     @classmethod
