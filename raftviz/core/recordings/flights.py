@@ -116,7 +116,7 @@ class FlightReader:
         source = get(data, "from", names.address, sender)
         target = need(data, "to", names.address)
         _check_ends(track, source, target, sender, naming=self._context.names.naming)
-        message, unknown = decode_message(_fields(data), source, self._context)
+        message, unknown = decode_message(data, source, self._context)
         network = track.parts[NETWORK]
         if "held" in data and not (isinstance(network, Network) and network.is_whiteboard):
             raise InvalidValue(
@@ -203,7 +203,8 @@ class FlightReader:
         """Raise InvalidValue if an arriving message differs from the message that was sent with this id."""
         names = self._context.names
         sent = {"from": names.of(flight.source), "to": names.of(flight.target)}
-        for key, known in {**sent, "type": message_name(flight.message)}.items():
+        sent["type"] = message_name(flight.message)
+        for key, known in sent.items():
             if message.get(key, known) != known:
                 found = valid.shown(message[key])
                 raise InvalidValue(
@@ -212,9 +213,7 @@ class FlightReader:
                 )
         if len(message) <= len(_ENDS) and _ENDS.issuperset(message):
             return
-        again, unknown = decode_message(
-            {"type": message_name(flight.message), **_fields(message)}, flight.source, self._context
-        )
+        again, unknown = decode_message(sent | message, flight.source, self._context)
         if not unknown and not flight.unknown and again != flight.message:
             raise InvalidValue("some of the message's fields have changed since it was sent")
 
@@ -223,7 +222,7 @@ class FlightReader:
         names = self._context.names
         source, target = (need(data, "from", names.address), need(data, "to", names.address))
         _check_ends(track, source, target, naming=self._context.names.naming)
-        message, unknown = decode_message(_fields(data), source, self._context)
+        message, unknown = decode_message(data, source, self._context)
         number = len(track) * FLIGHTS_PER_EVENT + FLIGHTS_PER_EVENT - 1
         now = track.time_us
         rest = (number, source, target, message, -1, now, *_FlightEnd(now))
@@ -234,10 +233,6 @@ def _end_fields_of(value: Json) -> JsonObject:
     data = valid.mapping(value)
     valid.known_keys(data, _END_KEYS - {"held"})
     return data
-
-
-def _fields(data: JsonObject) -> JsonObject:
-    return {key: item for key, item in data.items() if key in OF_MESSAGES}
 
 
 def _check_ends(

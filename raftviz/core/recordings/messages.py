@@ -40,6 +40,9 @@ In a recording, a command consists of several fields.
 OF_MESSAGES = frozenset({"type", *(field for fields in FIELDS.values() for field in fields)})
 """The names of all fields that messages can have in a recording."""
 
+_STRAY = {kind: OF_MESSAGES - {"type", *fields} for kind, fields in FIELDS.items()}
+"""For each class of messages, the fields that only other classes have."""
+
 _read_type = valid.one_of(*MESSAGE_TYPES)
 
 _RARE = ("leadership_transfer", "round", "configuration")
@@ -77,9 +80,8 @@ def decode_message(
 ) -> tuple[Message, frozenset[str]]:
     """Read a message from JSON data. Return the message, and the names of its fields with unknown values."""
     kind = MESSAGE_TYPES[need(data, "type", _read_type)]
-    known = ("type", *FIELDS[kind])
-    stray = next((key for key in data if key in OF_MESSAGES and key not in known), None)
-    if stray is not None:
+    if not _STRAY[kind].isdisjoint(data):
+        stray = next(key for key in data if key in _STRAY[kind])
         raise InvalidValue(f"the “{stray}” field isn't allowed in {data['type']} messages", stray)
     values: dict[str, Any] = {}
     unknown = []

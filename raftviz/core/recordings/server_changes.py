@@ -278,13 +278,12 @@ def decode_host(before: Host, value: Json, context: DecodeContext) -> Host:
     data = valid.mapping(value)
     draft = HostBuilder(before, context)
     valid.known_keys(data, KEYS)
-    for key, form in FORMATS.items():
-        if key in data:
-            try:
-                _read_field(form, data[key], draft)
-            except InvalidValue as wrong:
-                wrong.place_inside(key)
-                raise
+    for key in filter(data.__contains__, FORMATS):
+        try:
+            _read_field(FORMATS[key], data[key], draft)
+        except InvalidValue as wrong:
+            wrong.place_inside(key)
+            raise
     if draft.current_term != before.server.current_term and "voted_for" not in data:
         # The recording does not say for whom the server voted in the new term.
         draft.unknown.add("voted_for")
