@@ -35,6 +35,12 @@ def test_a_command_imports_few_modules(line, most):
 
 
 @pytest.mark.slow
+def test_the_page_of_a_run_is_written_without_the_widget_of_the_stage(tmp_path):
+    modules = own_modules("export", "split-vote", str(tmp_path / "run.html"))
+    assert "raftviz.ui.stage.widget" not in modules
+
+
+@pytest.mark.slow
 def test_each_row_leads_to_the_command_with_its_name():
     context = click.Context(main)
     assert [main.get_command(context, name).name for name in COMMANDS] == [*COMMANDS]

@@ -71,11 +71,8 @@ from raftviz.ui.teaching.help import legend_samples, ring_samples
 from raftviz.ui.teaching.help.diagram_samples import DiagramSample
 from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
 from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
-from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
-from raftviz.ui.teaching.share.case_pictures import prepared_case
 from raftviz.ui.teaching.share.chart_tracks import timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
-from raftviz.ui.teaching.share.fix_pictures import prepared_fix
 from raftviz.ui.teaching.share.page_html import page_html, text_tree
 from raftviz.ui.teaching.share.page_panels import PagePanels
 from raftviz.ui.teaching.share.pause_tracks import PauseTracks
@@ -84,7 +81,9 @@ from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 from raftviz.ui.teaching.share.stage_pictures import StagePictures
 from raftviz.ui.teaching.share.stage_tracks import StageTracks
 from raftviz.ui.teaching.share.staged_diagrams import sheet_tracks
-from raftviz.ui.teaching.share.story_pictures import Preparing, wrong_decisions
+
+# Only lessons have stories, cases and sliders. Their modules import much of the window, which is slow.
+# ruff: noqa: PLC0415
 
 MAX_SYMBOLS = 170_000
 """The maximum number of different symbols in a page. With its motions, each command needs about 25."""
@@ -136,8 +135,7 @@ class PageExport:
         slides, first = [], next((run for run in self._runs if run.has_cluster), self._runs[0])
         for run in self._runs:
             self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
-            pictured = attrs.evolve(run, pictures={**run.pictures, **prepared_pictures(run.study)})
-            slides += [(yield from self._slide(pictured, _bookmarks(run)))]
+            slides += [(yield from self._slide(_with_slider_pictures(run), _bookmarks(run)))]
         try:
             whole = page_file.whole_runs(first.stretches)
             part = page_file.excerpts(first.stretches, first.title)
@@ -196,10 +194,14 @@ class PageExport:
         stories, own_view = {}, {}
         for at, passage in enumerate(run.passages):
             if isinstance(passage, Prediction):
+                from raftviz.ui.teaching.share.story_pictures import wrong_decisions
+
                 stories[at] = yield from wrong_decisions(
                     self._pictures, _session(run), passage, run.secrecy.shown_details
                 )
             elif isinstance(passage, OfferedRules):
+                from raftviz.ui.teaching.share.fix_pictures import prepared_fix
+
                 fix = prepared_fix(self._pictures, _session(run), passage.fix, passage.attack)
                 own_view["fix"] = (yield from fix) | _texts_around(run, at)
         if run.case_end:
@@ -222,8 +224,10 @@ class PageExport:
             "proof": [text_tree(line, {}) for line in run.proof],
         }
 
-    def _case(self, run: SharedRun, end: Moment) -> Preparing:
+    def _case(self, run: SharedRun, end: Moment) -> Generator[None, None, dict[str, object]]:
         """Return the case of a step, with the texts before and after it."""
+        from raftviz.ui.teaching.share.case_pictures import prepared_case
+
         (prediction,) = (passage for passage in run.passages if isinstance(passage, Prediction))
         case, at = prediction.question, run.passages.index(prediction)
         assert isinstance(case, CaseQuestion)
@@ -370,6 +374,14 @@ class PageExport:
                 yield from draw_look(piece.look, piece.box, theme, typeface)
 
         return self._drawings.symbol(id(sample), box, draw)
+
+
+def _with_slider_pictures(run: SharedRun) -> SharedRun:
+    if run.study is None:
+        return run
+    from raftviz.ui.teaching.lessons.handouts.slider_pictures import prepared_pictures
+
+    return attrs.evolve(run, pictures={**run.pictures, **prepared_pictures(run.study)})
 
 
 def _texts_around(run: SharedRun, at: int) -> dict[str, object]:
