@@ -146,7 +146,7 @@ def _of_event(number: int, wave: Wave) -> Iterator[EventClause]:
     changes = [*changes_between(moment.branch, number, number + 1)]
     if hides_rules(moment):
         changes = [change for change in changes if change.kind not in REVEALING]
-    event, milestone = record.event, milestone_at(moment.history, moment.branch, number)
+    event = record.event
     if (
         isinstance(event, Lost)
         and wave.numbers[1:]
@@ -156,18 +156,24 @@ def _of_event(number: int, wave: Wave) -> Iterator[EventClause]:
         wording = words.LOST_REQUEST if request is event.flight else words.LOST_RESPONSE
         yield EventClause((request.target,), wording.past, changes=(changes[0],))
     elif not _is_known(record) or any(change.kind in INTERRUPTIONS for change in changes):
-        yield finished(paragraph(milestone_headline(moment, milestone).phrase), *changes)
+        yield finished(
+            paragraph(milestone_headline(moment, _last_milestone(moment)).phrase), *changes
+        )
     elif only_saves(record):
         yield _saved(changes[0], moment)
     else:
-        is_tie = milestone and milestone.kind is MilestoneKind.TIE
-        yield from _of_server(changes, moment, wave.end, None if is_tie else milestone)
+        candidates = split_votes(moment.history, moment.branch, number + 1)
+        milestone = _last_milestone(moment) if candidates else None
+        is_tie = milestone is not None and milestone.kind is MilestoneKind.TIE
+        yield from _of_server(changes, moment, wave.end, is_tie=is_tie)
         # The last free voter can complete a split vote by becoming a candidate itself.
         joins = any(change.kind is Kind.ELECTION for change in changes)
-        if is_tie or (
-            joins and record.part in split_votes(moment.history, moment.branch, number + 1)
-        ):
+        if is_tie or (joins and record.part in candidates):
             yield finished(split_vote_words(changes[0], moment))
+
+
+def _last_milestone(moment: Moment) -> Milestone | None:
+    return milestone_at(moment.history, moment.branch, moment.count - 1)
 
 
 def _is_known(record: Record) -> bool:
@@ -201,7 +207,7 @@ def _saved(save: Change, moment: Moment) -> EventClause:
 
 
 def _of_server(
-    changes: list[Change], moment: Moment, end: Moment, milestone: Milestone | None
+    changes: list[Change], moment: Moment, end: Moment, *, is_tie: bool
 ) -> Iterator[EventClause]:
     """Yield the clauses about the last event before a moment. The wave ends at ``end``."""
     record, kinds = moment.branch[moment.count - 1], {change.kind for change in changes}
@@ -218,6 +224,7 @@ def _of_server(
         if clause := text.clause:
             yield clause
         elif len(news) == 1 and change.kind in UNSEEN:
+            milestone = None if is_tie else _last_milestone(moment)
             yield finished(paragraph(milestone_headline(moment, milestone).phrase), change)
         elif change.because:
             reason = headline(replace(record, because=(change.because,)), moment.naming).phrase

@@ -24,10 +24,12 @@ def applied(
 ) -> Iterator[Motion]:
     """Yield the motion for the entries that a server has applied. Older values make room for the new ones."""
     name = PieceId("machine", owner=server)
-    piece, before = new.by_id.get(name), _chips(old, name)
-    chips = _chips(new, name)
+    piece = new.by_id.get(name)
+    if piece is None or not isinstance(piece.look, MachineLook) or piece == old.by_id.get(name):
+        return
+    before, chips = _chips(old, name), _chips(new, name)
     arriving = [chip for value, chip in chips.items() if value not in before]
-    if piece is None or not isinstance(piece.look, MachineLook) or not arriving:
+    if not arriving:
         return
     size, staying = piece.look.size, [value for value in chips if value in before]
 

@@ -132,11 +132,17 @@ def scene_pieces(scene: LogsScene, servers: Container[int] | None = None) -> lis
 
 
 @lru_cache(maxsize=64)
+def arranged(part: ScenePart) -> tuple[Piece, ...]:
+    """Return the pieces of a part. Servers with equal logs share them."""
+    return tuple(part.arrange(*part.arguments))
+
+
+@lru_cache(maxsize=64)
 def _placed(part: ScenePart, server: int, y: float) -> tuple[Piece, ...]:
-    """Return the pieces of a part. An event changes at most one server, so most parts are used again."""
+    """Move a part to its row. An event changes at most one server, so most parts are used again."""
     return tuple(
         Piece(it.look, it.box.moved(0, y), it.entry, it.id and PieceId(*it.id[:2], server))
-        for it in part.arrange(*part.arguments)
+        for it in arranged(part)
     )
 
 

@@ -1,6 +1,7 @@
 """The table of all gestures: how each thing moves, in real milliseconds after its event."""
 
 from collections.abc import Callable
+from functools import lru_cache
 from math import pi, sin
 from typing import Literal, NamedTuple
 
@@ -79,6 +80,7 @@ def pose_at(gesture: Gesture, age_ms: float) -> Pose:
     return Pose(**values)
 
 
+@lru_cache(maxsize=128)
 def duration_ms(gesture: Gesture) -> int:
     """Return how long a gesture takes."""
     return max((tween.end_ms for tween in gesture), default=0)

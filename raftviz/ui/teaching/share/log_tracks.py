@@ -48,7 +48,7 @@ from raftviz.ui.stage.logs.pieces import (
     ScenePart,
     SessionsLook,
 )
-from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, logs_scene, scene_pieces
+from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, arranged, logs_scene, scene_pieces
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.read_flags import answers_read
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBody, RowBuilder, logs_table
@@ -195,7 +195,7 @@ class LogTracks:
             self._first = max(1, table.last_index - EARLIER_ENTRIES)
         for at, part in enumerate(scene.around):
             if self._changes(at, part):
-                pieces = [*part.arrange(*part.arguments)]
+                pieces = arranged(part)
                 self._around[at].observe(count, self._lists.number(tuple(map(self._spot, pieces))))
                 if pieces and type(pieces[0].look) is BandLook:
                     self._observe_committed(count, table, grid, pieces[0])
@@ -304,9 +304,7 @@ class LogTracks:
         )
 
     def _list(self, part: ScenePart) -> int:
-        return self._lists.number(
-            tuple([self._spot(piece) for piece in part.arrange(*part.arguments)])
-        )
+        return self._lists.number(tuple(map(self._spot, arranged(part))))
 
     def _new_spot(self, piece: Piece) -> tuple[object, ...]:
         """Return the symbol and the position of a piece, followed by the index of a tile, and its identity."""
