@@ -24,6 +24,12 @@ def relax_gc() -> None:
     gc.set_threshold(_YOUNG, _OLDER, _OLDER)
 
 
+def promote_new_objects() -> None:
+    """Let all objects count as old without checking them. Use this after imports, whose objects stay anyway."""
+    gc.freeze()
+    gc.unfreeze()  # This puts them into the oldest generation.
+
+
 def collect_finished_runs() -> None:
     """Free the runs that a worker no longer needs, if the garbage collector has run since the last call.
 

@@ -6,6 +6,7 @@ from inspect import getmembers
 
 from PySide6.QtCore import QObject, QTimer
 
+from raftviz.system.garbage_collection import promote_new_objects
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.controller import SessionController
 
@@ -16,15 +17,20 @@ _MODULES = (
     "ui.stage.ring.course_search",
     "core.scenario.condition_parser",
     "teaching.lessons.markup.markdown",
+    "teaching.lessons.model.blocks",
+    "teaching.lessons.model.need_words",
     "teaching.lessons.model.lesson",
+    "ui.stage.diagram.layout.pages",
     "ui.stage.diagram_panel",
     "teaching.lessons.parsing.case_parser",
     "teaching.lessons.parsing.parser",
+    "teaching.lessons.running.assumptions",
     "teaching.lessons.running.runner",
     "teaching.lessons.library.catalog",
     "ui.stories.player",
     "files.page_file",
     "teaching.classes.slide_text",
+    "ui.teaching.lessons.column.step_widgets",
     "ui.teaching.lessons.column.step_page",
     "ui.teaching.lessons.column.panel",
     "teaching.lessons.progress.carried_places",
@@ -73,6 +79,7 @@ class PanelPreparation(QObject):
 def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     """Perform one step of the preparation for each item. The item names the step."""
     for module in _MODULES:
+        promote_new_objects()  # Checking all objects of the start would freeze the window.
         import_module(f"raftviz.{module}")
         yield module
     # PySide creates each class at its first use, and the import of pyqtgraph uses all of them.

@@ -199,8 +199,13 @@ class RingLayout:
         if box.x < 0 or box.y < 0 or box.x + box.w > self.width or box.y + box.h > self.footer.y:
             return False
         reach = self.radius + 2
+        left, top, width, height = box.grown(reach, reach)
         return (
-            all(hypot(*box.distances(x, y)) >= reach for x, y, _, _ in self.servers.values())
+            all(
+                hypot(*box.distances(x, y)) >= reach
+                for x, y, _, _ in self.servers.values()
+                if 0 <= x - left <= width and 0 <= y - top <= height
+            )
             and not any(map(box.touches, self.clients.values()))
             and not any(box.touches(area.caption) for area in self.sides)
             and not any(box.touches(label) for _, label in self.server_labels)
