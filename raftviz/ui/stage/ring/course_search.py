@@ -78,17 +78,13 @@ def best_course(
     """
     (first, last), now = trajectory.look.stretch, round(trajectory.part(time_us) * STEPS)
     costs, by_tokens = np.zeros(_AHEAD.shape), {}
-    swerving = _taken_with_swerves(trajectory, others, time_us) if trajectory.look.has_nose else {}
-    for other in others:
-        noses = trajectory.look.has_nose + other.look.has_nose
-        taken = swerving.get(other.flight_id)
-        if taken is None and noses and not _will_pass(trajectory, other):
-            taken = _taken(trajectory, other, time_us)
-        if taken is not None:
+    for other, taken in _obstacles(trajectory, tuple(others), time_us):
+        if trajectory.look.has_nose and other.look.has_nose:
             pair = frozenset((trajectory.flight_id, other.flight_id))
-            costs += taken * (_TOKEN_COST * (1.0 + weights[pair]) if noses == 2 else _DOT_COST)
-            if noses == 2:
-                by_tokens[pair] = taken
+            costs += taken * (_TOKEN_COST * (1.0 + weights[pair]))
+            by_tokens[pair] = taken
+        else:
+            costs += taken * _DOT_COST
     if not costs.trace() and not (before and by_tokens):
         return trajectory, Pairs()
     if not trajectory.rate:
@@ -115,6 +111,26 @@ def best_course(
         {pair: int(np.count_nonzero(taken[cells] > _TOUCH)) for pair, taken in by_tokens.items()}
     )
     return trajectory, +met
+
+
+@lru_cache(maxsize=32)  # Trapped tokens take many turns in which only the weights change.
+def _obstacles(
+    trajectory: Trajectory, others: tuple[Trajectory, ...], time_us: float
+) -> list[tuple[Trajectory, _Table]]:
+    """Return the others that can be in the way, each with the places that it takes."""
+    has_nose, obstacles = trajectory.look.has_nose, []
+    swerving = _taken_with_swerves(trajectory, others, time_us) if has_nose else {}
+    for other in others:
+        taken = swerving.get(other.flight_id)
+        if (
+            taken is None
+            and (has_nose or other.look.has_nose)
+            and not _will_pass(trajectory, other)
+        ):
+            taken = _taken(trajectory, other, time_us)
+        if taken is not None:
+            obstacles.append((other, taken))
+    return obstacles
 
 
 def _will_pass(trajectory: Trajectory, other: Trajectory) -> bool:
@@ -283,7 +299,7 @@ def _path(costs: NDArray[np.float64], past: Sequence[int] = ()) -> list[int]:
     costs = costs + _AHEAD**2
     remaining, moves = costs[STEPS], []
     for step in reversed(range(max(0, len(past) - 1), STEPS)):
-        choices = remaining[_TARGETS] + move_costs[step]
+        choices = remaining.take(_TARGETS) + move_costs[step]
         moves.append(choices.argmin(1))
         remaining = costs[step] + choices[_PLACES, moves[-1]]
     path = [*past] or [int(remaining.argmin())]

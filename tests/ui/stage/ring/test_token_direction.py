@@ -1,12 +1,15 @@
 """A token gives way by waiting or hurrying, and never by moving backwards."""
 
 from itertools import pairwise
+from unittest.mock import Mock
 
 import pytest
 from msgspec.structs import replace
 
+from raftviz.ui.stage.ring import course_search
 from raftviz.ui.stage.ring.course_search import best_course
 from raftviz.ui.stage.ring.frames import RingPictures
+from raftviz.ui.stage.ring.message_data import Pairs
 from raftviz.ui.stage.ring.token_courses import continued, with_courses
 from tests.core.sim.worlds import played
 from tests.ui.worlds import frame_at, now
@@ -62,3 +65,11 @@ def test_a_token_keeps_its_lead_while_its_new_course_waits():
     ahead = replace(trajectories[0], since_us=time_us, progress=0.0, course=(0.2, 1.0))
     waiting = replace(ahead, course=(0.0, *[0.3] * 30, 1.0))
     assert not backward_moves([continued(waiting, ahead, time_us)])
+
+
+def test_another_turn_among_the_same_tokens_does_not_look_for_them_again(monkeypatch):
+    (trajectory, *others), time_us = crowded_election(1)
+    best_course(trajectory, others, None, time_us, Pairs())
+    monkeypatch.setattr(course_search, "_taken_with_swerves", looks := Mock(return_value={}))
+    best_course(trajectory, others, None, time_us, Pairs())
+    assert not looks.called
