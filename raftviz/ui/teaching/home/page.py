@@ -80,9 +80,10 @@ class HomePage(ThemedCover):
         if theme is not self.theme:
             self.theme = theme
             self.update()
-        if self._overview is not None:
+        # A hidden page returns with a new overview, which fits itself and the cluster.
+        if self._overview is not None and not self.isHidden():
             self._overview.fit()
-        self._fit_cluster()
+            self._fit_cluster()
 
     def _fit_cluster(self) -> None:
         if self.cluster is not None and self._overview is not None:

@@ -1,6 +1,7 @@
 """The running cluster on the home page."""
 
 from collections.abc import Iterator
+from unittest.mock import Mock
 
 import pytest
 from PySide6.QtCore import QTimer
@@ -159,6 +160,17 @@ def test_with_reduced_motion_the_cluster_waits_for_play(person: Person) -> None:
     assert (play.text(), person.window.home.is_playing) == ("Play", False)
     play.click()
     assert person.window.home.is_playing
+
+
+def test_the_hidden_cluster_takes_a_new_theme_only_when_it_returns(
+    person: Person, cluster: HomeCluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    person.window.home.leave()
+    monkeypatch.setattr(cluster, "set_look", looks := Mock(wraps=cluster.set_look))
+    person.window.looks.choose_theme("dark")
+    assert not looks.called
+    person.home()
+    assert looks.call_args.args[0].dark
 
 
 @pytest.mark.parametrize(("size", "zoom"), [((1366, 768), 1), ((2560, 1440), 1.4)])
