@@ -1,6 +1,6 @@
 """Prepares panels while the user does nothing, so that the window does not freeze when they open."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from importlib import import_module
 from inspect import getmembers
 
@@ -13,7 +13,7 @@ from raftviz.ui.base.session.controller import SessionController
 _PAUSE_MS = 50
 """The time between two steps of the preparation, in which the window can respond."""
 
-_MODULES = (
+_LESSON_MODULES = (
     "ui.stage.ring.course_search",
     "core.scenario.condition_parser",
     "teaching.lessons.markup.markdown",
@@ -35,6 +35,10 @@ _MODULES = (
     "ui.teaching.lessons.column.panel",
     "teaching.lessons.progress.carried_places",
     "ui.shell.lesson_view.view",
+)
+"""The modules that a lesson needs. They come first, because most users begin with one."""
+
+_MODULES = (
     "ui.teaching.home.lesson_sheets",
     "tools.search.verdict.judge",
     "ui.panels.rules.searches",
@@ -44,6 +48,10 @@ _MODULES = (
     "ui.teaching.classes.slide_show",
     "ui.teaching.classes.slide_list",
     "ui.shell.presenter.projected_bar",
+    "ui.shell.presenter.slide_layout",
+    "ui.shell.presenter.picture_cover",
+    "ui.shell.presenter.demo_bar",
+    "ui.shell.presenter.pen",
     "ui.tools.experiments.study_page",
     "core.analysis.ignored_text",
     "core.analysis.position_text",
@@ -51,7 +59,7 @@ _MODULES = (
     "ui.panels.why.page",
     "ui.tools.futures.panel",
 )
-"""The modules of raftviz that the first clicks need, in steps that each take about one frame.
+"""The modules of raftviz that other first clicks need, in steps that each take about one frame.
 
 None of them may import pyqtgraph, because its import cannot be divided and would freeze the window.
 """
@@ -78,22 +86,24 @@ class PanelPreparation(QObject):
 
 def _steps(is_home_playing: Callable[[], bool]) -> Iterator[str]:
     """Perform one step of the preparation for each item. The item names the step."""
-    for module in _MODULES:
-        promote_new_objects()  # Checking all objects of the start would freeze the window.
-        import_module(f"raftviz.{module}")
-        yield module
+    yield from _importing(_LESSON_MODULES)
+    from raftviz.teaching.lessons.library import catalog  # noqa: PLC0415 - imported above, in a step of its own
+
+    first, *others = catalog.lessons_in(catalog.shipped_folder())
+    yield catalog.read_listed_file(first).name
+    yield from _importing(_MODULES)
     # PySide creates each class at its first use, and the import of pyqtgraph uses all of them.
     for module in ("QtCore", "QtGui", "QtWidgets"):
         getmembers(import_module(f"PySide6.{module}"))
         yield module
-    from raftviz.teaching.lessons.library.catalog import (  # noqa: PLC0415 - imported above, in a step of its own
-        lessons_in,
-        read_listed_file,
-        shipped_folder,
-    )
-
-    for path in lessons_in(shipped_folder()):
-        read_listed_file(path)
-        yield path.name
+    for path in others:
         while is_home_playing():  # Reading more than the first lesson would disturb its motions.
             yield "waiting"
+        yield catalog.read_listed_file(path).name
+
+
+def _importing(modules: Iterable[str]) -> Iterator[str]:
+    for module in modules:
+        promote_new_objects()  # Checking all objects of the start would freeze the window.
+        import_module(f"raftviz.{module}")
+        yield module

@@ -1,7 +1,9 @@
 """Tests of the work that the window does for its panels while the user does nothing."""
 
+import gc
 import subprocess
 import sys
+from itertools import takewhile
 
 import pytest
 from pytestqt.qtbot import QtBot
@@ -40,6 +42,17 @@ def test_nothing_is_prepared_during_playback(
     preparation._work()
     assert list(preparation._steps) == ["a step"]
     controller.deleteLater()
+
+
+def test_the_next_garbage_collection_skips_the_objects_of_the_start() -> None:
+    of_start: list[object] = []
+    next(panel_preparation._steps(bool))
+    assert any(old is of_start for old in gc.get_objects(generation=2))
+
+
+def test_the_first_lesson_is_read_before_other_tools_are_imported() -> None:
+    steps = panel_preparation._steps(bool)
+    assert "why-agree" in takewhile(lambda step: step not in panel_preparation._MODULES, steps)
 
 
 @pytest.mark.long
