@@ -22,6 +22,7 @@ from raftviz.teaching.homework.submission import SeenResult, read_submission
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressChange
+from raftviz.teaching.lessons.parsing import editions
 from raftviz.teaching.lessons.parsing.editions import edition_of, marked_as_copy
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
@@ -243,3 +244,8 @@ class TestSecondTries:
         store = do_homework(PLAN)
         store.forget()
         assert self.causes(tmp_path, store) == []
+
+
+def test_a_lesson_without_text_is_not_looked_up_in_the_archives(monkeypatch):
+    monkeypatch.delattr(editions, "_unmarked_editions")
+    assert not editions.is_shipped_copy(b"")

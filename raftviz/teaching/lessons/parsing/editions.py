@@ -133,6 +133,8 @@ def marked_as_copy(name: str, text: str) -> str:
 
 def is_shipped_copy(data: bytes) -> bool:
     """Return whether a lesson has the same run as the shipped lesson it was copied from."""
+    if not data:  # The question of a slide has no text, and reading the archives is slow.
+        return False
     edition = edition_of(data)
     is_marked = re.search(rf"^{COPY_OF}\S+@{edition}".encode(), data, re.MULTILINE)
     return bool(is_marked) or edition in _unmarked_editions()
