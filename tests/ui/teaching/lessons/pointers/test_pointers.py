@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.cli.lessons import check
+from raftviz.cli.lesson_check import check
 from raftviz.compat import former_words
 from raftviz.core.offers import listing
 from raftviz.core.session.session import Session
