@@ -1,4 +1,4 @@
-"""Tests that imports follow the architecture; pyproject.toml defines the layers."""
+"""Tests that imports follow the architecture; .importlinter defines the layers."""
 
 import ast
 import re

@@ -1,7 +1,7 @@
 """Tests that the way into the project stays short and complete."""
 
 import re
-import tomllib
+from configparser import ConfigParser
 from pathlib import Path
 
 import pytest
@@ -54,8 +54,9 @@ def test_the_architecture_lists_every_subpackage_and_feature(clone: Path) -> Non
 
 
 def test_the_packages_have_the_order_of_the_import_contract(contributing: str, clone: Path) -> None:
-    project = tomllib.loads((clone / "pyproject.toml").read_text(encoding="utf-8"))
-    contract = project["tool"]["importlinter"]["contracts"][0]
-    layers = " ".join(contract["layers"] + contract["exhaustive_ignores"]).split()
+    contracts = ConfigParser()
+    contracts.read(clone / ".importlinter", encoding="utf-8")
+    contract = contracts["importlinter:contract:packages"]
+    layers = [*contract["layers"].split(), *contract["exhaustive_ignores"].split()]
     packages = tables_of(contributing)[0]
     assert packages == [name for name in layers if name in packages]
