@@ -95,7 +95,10 @@ def _analyze(work: Path) -> Analysis:
         hiddenimports=contents.hidden_modules(),
         excludes=[*contents.OMITTED_STANDARD_MODULES, *contents.OMITTED_PACKAGES],
         datas=[
-            *((str(PROJECT / name), f"raftviz/_data/{name}") for name in ("assets", "lessons")),
+            *(
+                (str(PROJECT / name), f"raftviz/_data/{name}")
+                for name in ("assets", "docs", "lessons")
+            ),
             (str(metadata), "raftviz.dist-info"),
         ],
         # The panel Rules and the exercises show source code.

@@ -1,7 +1,7 @@
-"""Find the assets and lessons of raftviz.
+"""Find the assets, guides, and lessons that come with raftviz.
 
-In an installed package, the folders ``assets`` and ``lessons`` are in ``raftviz/_data``. In a copy
-of the Git repository, they are next to the folder ``raftviz``.
+In a clone, ``assets``, ``docs``, and ``lessons`` are next to the ``raftviz`` folder. In an installed
+package, they're in ``raftviz/_data``.
 """
 
 import os
@@ -23,6 +23,11 @@ class MissingDataError(FileNotFoundError):
 def asset_path(*parts: str) -> Path:
     """Return the path of a file or folder in ``assets``."""
     return _find("assets", *parts)
+
+
+def docs_path(*parts: str) -> Path:
+    """Return the path of a file or folder in ``docs``."""
+    return _find("docs", *parts)
 
 
 def lesson_path(*parts: str) -> Path:

@@ -12,7 +12,7 @@ import pytest
 
 @pytest.mark.long
 def test_without_the_extras_the_window_plays_a_lesson(clone: Path, tmp_path: Path) -> None:
-    for folder in ("raftviz", "assets", "lessons"):
+    for folder in ("raftviz", "assets", "docs", "lessons"):
         shutil.copytree(clone / folder, tmp_path / folder, ignore=shutil.ignore_patterns("extras"))
     table = tmp_path / "raftviz" / "extras_table" / "__init__.py"
     table.write_text(re.sub(r'.*"raftviz\.extras\..*\n', "", table.read_text("utf-8")), "utf-8")

@@ -168,7 +168,7 @@ jobs:
         run: |
           tag=$GITHUB_REF_NAME
           apps=(dist/*-linux-* dist/*-windows-* dist/*-macos-*)
-          guide=$GITHUB_SERVER_URL/$GH_REPO/blob/$tag/assets/guides/getting-started.md
+          guide=$GITHUB_SERVER_URL/$GH_REPO/blob/$tag/docs/getting-started.md
           # The release already exists if the tag was created on its page, or if this job runs again.
           if gh release view "$tag" >/dev/null 2>&1; then
             gh release upload "$tag" "${apps[@]}" --clobber

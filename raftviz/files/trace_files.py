@@ -1,6 +1,6 @@
 """Open recordings, and export a history as a recording or for ShiViz.
 
-``.jsonl`` files are recordings; ``assets/guides/sessions-and-recordings.md`` describes them. ``.shiviz`` files are logs
+``.jsonl`` files are recordings; ``docs/sessions-and-recordings.md`` describes them. ``.shiviz`` files are logs
 for the program ShiViz, and raftviz cannot open them. Large files take seconds, so the work is done in
 small steps and the caller can show progress or cancel.
 """

@@ -99,7 +99,7 @@ def keys_in(value: Any, *path: str) -> Iterator[str]:
 
 
 def test_the_guide_describes_each_key_of_the_json_output(clone: Path, scenario: Write) -> None:
-    guide = (clone / "assets" / "guides" / "commands.md").read_text(encoding="utf-8")
+    guide = (clone / "docs" / "commands.md").read_text(encoding="utf-8")
     section = guide.partition("## Results as JSON\n")[2].partition("\n## ")[0]
     first_cells = re.findall(r"^\| (.+?) \|", section, re.MULTILINE)
     documented = set(re.findall(r"`([a-z_.]+)`", " ".join(first_cells)))

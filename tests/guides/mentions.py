@@ -53,7 +53,7 @@ class Project:
 
     def __init__(self, clone: Path) -> None:
         self.clone = clone
-        folders = ("raftviz", "app", "tests", "assets", "lessons", ".ci", ".github")
+        folders = ("raftviz", "app", "tests", "assets", "docs", "lessons", ".ci", ".github")
         self.files = [
             *clone.iterdir(),
             *(p for folder in folders for p in (clone / folder).rglob("*") if p.suffix != ".pyc"),
@@ -94,7 +94,9 @@ class Project:
         """Return whether everything exists that a piece of code mentions."""
         words = re.sub(r"^python3? -m (?=raftviz( |$))", "", piece).split()
         if len(words) > 1:
-            inside = [w for w in words if re.match(r"(raftviz|tests|assets|lessons|\.ci)[./]\w", w)]
+            inside = [
+                w for w in words if re.match(r"(raftviz|tests|assets|docs|lessons|\.ci)[./]\w", w)
+            ]
             return all(map(self.exists, inside)) and (
                 words[0] != "raftviz" or self.has_command(words[1:])
             )

@@ -25,7 +25,7 @@ from tests.guides.tables import GUIDES
 from tests.ui.screenshots.situations import quiet
 from tests.virtual_screens import virtual_screens
 
-PICTURES = GUIDES.with_name("pictures")
+PICTURES = GUIDES / "pictures"
 
 
 @contextmanager

@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.model.cases import CASE_RULES
 from raftviz.teaching.lessons.model.need_words import NEED_WORDS
 from tests.guides.limits import LIMITS, limit_value
 
-GUIDES = Path(__file__).parents[2] / "assets" / "guides"
+GUIDES = Path(__file__).parents[2] / "docs"
 
 TABLE = re.compile(r"^(\[//\]: # \(table: (.+)\)\n)\n*(?:\|.*\n)*\n*", re.MULTILINE)
 
@@ -126,7 +126,7 @@ def with_current_tables(guide: str) -> str:
 
 def main() -> None:
     """Update the tables of all guides."""
-    for path in GUIDES.glob("*.md"):
+    for path in GUIDES.rglob("*.md"):
         text = with_current_tables(path.read_text(encoding="utf-8"))
         path.write_text(text, encoding="utf-8", newline="\n")
 

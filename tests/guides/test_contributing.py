@@ -44,7 +44,7 @@ def test_the_layout_lists_every_package(contributing: str, clone: Path) -> None:
 
 
 def test_the_architecture_lists_every_subpackage_and_feature(clone: Path) -> None:
-    architecture = (GUIDES / "architecture.md").read_text(encoding="utf-8")
+    architecture = (GUIDES / "development" / "architecture.md").read_text(encoding="utf-8")
     package, ui = clone / "raftviz", clone / "raftviz" / "ui"
     features = {name for group in UI_GROUPS for name in packages_in(ui, f"{group}/*")}
     assert list(map(set, tables_of(architecture)[:2])) == [

@@ -31,8 +31,8 @@ NOT_RUN = ("architecture", "checks-and-releases", "file-formats", "performance")
 """Guides for contributors. Their examples are parts of the code, or commands that take minutes."""
 
 PAGES = [
-    GUIDES.parents[1] / "README.md",
-    *(page for page in sorted(GUIDES.glob("*.md")) if page.stem not in NOT_RUN),
+    GUIDES.parent / "README.md",
+    *(page for page in sorted(GUIDES.rglob("*.md")) if page.stem not in NOT_RUN),
 ]
 
 OTHER_LANGUAGES = ("go", "java", "rust")
@@ -186,7 +186,11 @@ def test_files_are_valid(page: Path, tmp_path: Path) -> None:
 
 @pytest.mark.usefixtures("shipped")
 def test_the_example_of_an_assignment_passes_the_check(tmp_path: Path) -> None:
-    (text,) = (text for kind, text in blocks(GUIDES / "file-formats.md") if kind == "markdown")
+    (text,) = (
+        text
+        for kind, text in blocks(GUIDES / "development" / "file-formats.md")
+        if kind == "markdown"
+    )
     file = tmp_path / "a.plan.md"
     file.write_text(text, encoding="utf-8")
     result = CliRunner().invoke(commands.main, ["lessons", "check", str(file)])
@@ -194,7 +198,7 @@ def test_the_example_of_an_assignment_passes_the_check(tmp_path: Path) -> None:
     assert f"{file}:" not in result.output  # a warning names its line
 
 
-@pytest.mark.parametrize("file", ["assets/guides/sharing.md", ".ci/run"])
+@pytest.mark.parametrize("file", ["docs/sharing.md", ".ci/run"])
 def test_the_animation_of_an_election_shows_one(clone: Path, tmp_path: Path, file: str) -> None:
     example = r"export (\S+) election\.gif --from (\d+) --to (\d+)"
     ((scenario, start, end),) = re.findall(example, (clone / file).read_text(encoding="utf-8"))

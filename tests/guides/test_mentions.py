@@ -7,9 +7,9 @@ import pytest
 from tests.guides.mentions import Project, broken_links
 from tests.guides.tables import GUIDES
 
-CLONE = GUIDES.parents[1]
+CLONE = GUIDES.parent
 
-ALL_GUIDES = sorted(GUIDES.glob("*.md"))
+ALL_GUIDES = sorted(GUIDES.rglob("*.md"))
 
 PAGES = [CLONE / "README.md", CLONE / "CONTRIBUTING.md", *ALL_GUIDES]
 

@@ -15,10 +15,7 @@ from tests.guides.scenes import SCENES
 from tests.guides.tables import GUIDES
 
 TASK_GUIDES = [
-    guide
-    for reader, guides in guides_by_reader().items()
-    for guide in guides
-    if reader != "Contributor" and guide != SUMMARY_GUIDE
+    guide for guides in guides_by_reader().values() for guide in guides if guide != SUMMARY_GUIDE
 ]
 
 
@@ -71,7 +68,7 @@ def test_the_picture_of_an_old_entry_has_the_values_of_the_commit_and_the_vote()
 
 
 def test_the_guides_show_exactly_the_scenes() -> None:
-    text = "".join(guide.read_text("utf-8") for guide in GUIDES.glob("*.md"))
+    text = "".join(guide.read_text("utf-8") for guide in GUIDES.rglob("*.md"))
     assert {name for _, name in PICTURE_LINK.findall(text)} == set(SCENES)
 
 

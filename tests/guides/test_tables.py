@@ -12,7 +12,7 @@ from tests.guides.tables import GUIDES, with_current_tables
 CONSTANT = re.compile(r"^(_?(?:MAX|MIN|MOST|LONGEST|SHORTEST)_[A-Z_]+) =", re.MULTILINE)
 
 
-@pytest.mark.parametrize("guide", sorted(GUIDES.glob("*.md")), ids=lambda guide: guide.stem)
+@pytest.mark.parametrize("guide", sorted(GUIDES.rglob("*.md")), ids=lambda guide: guide.stem)
 def test_tables_belong_to_the_current_code(guide: Path) -> None:
     text = guide.read_text(encoding="utf-8")
     assert text == with_current_tables(text), "run: python -m tests.guides.tables"

@@ -3,7 +3,7 @@ r"""Read and write recordings: files that contain every event of a run as JSON d
 The writer turns a history into lines, each with one JSON object. The first line has the settings, and the next
 lines have the first state of the cluster. Then each event has a line with the state that it has changed. The
 reader checks these lines, and builds the history again without simulating it. So other Raft implementations can
-also write recordings, as ``assets/guides/sessions-and-recordings.md`` describes. Below, S1 gets elected.
+also write recordings, as ``docs/sessions-and-recordings.md`` describes. Below, S1 gets elected.
 
 >>> import json
 >>> from raftviz.core.recordings import reader, writer

@@ -22,7 +22,7 @@ from functools import cache
 
 import attrs
 
-from raftviz.resources import asset_path
+from raftviz.resources import asset_path, docs_path
 
 QUESTIONS_GUIDE = "questions"
 SUMMARY_GUIDE = "ten-pictures"
@@ -76,7 +76,7 @@ def notes_in(text: str) -> dict[str, str]:
 @cache
 def raft_questions(guide: str = QUESTIONS_GUIDE) -> Mapping[str, RaftQuestion]:
     """Return the questions by their titles, in the order of the guide."""
-    text = asset_path("guides", f"{guide}.md").read_text("utf-8")
+    text = docs_path(f"{guide}.md").read_text("utf-8")
     questions, moves = {}, {}
     if guide == SUMMARY_GUIDE:
         import tomllib  # noqa: PLC0415 - slow to import

@@ -14,7 +14,7 @@ from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.reference.variant_pages import description_parts, safety_verdict
 from raftviz.files.scenario_files import read_scenario, read_text, shipped_scenarios
 from raftviz.raft.variants import VARIANTS, Variant
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.teaching.lessons.markup.markdown import markdown, text_of, without_markup
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -141,7 +141,7 @@ def guide_title(guide: str) -> str:
 @cache
 def guide_articles(guide: str) -> tuple[Article, ...]:
     """Return the sections of a guide without their blocks of code, which can quote answers of lessons."""
-    text = asset_path("guides", f"{guide}.md").read_text("utf-8")
+    text = docs_path(f"{guide}.md").read_text("utf-8")
     sections: list[list[str]] = []
     for before, token in pairwise(MarkdownIt().enable("table").parse(text)):
         if before.type == "heading_open":

@@ -18,7 +18,7 @@ from tests.core.recordings.recording_builder import read_bytes
 
 @pytest.fixture
 def guide(clone: Path) -> str:
-    return (clone / "assets" / "guides" / "sessions-and-recordings.md").read_text(encoding="utf-8")
+    return (clone / "docs" / "sessions-and-recordings.md").read_text(encoding="utf-8")
 
 
 def code_words(text: str) -> set[str]:
@@ -32,7 +32,7 @@ def section(guide: str, title: str) -> str:
 
 
 def test_raftviz_can_read_the_example_in_the_guide(clone: Path) -> None:
-    guide = (clone / "assets" / "guides" / "sessions-and-recordings.md").read_text(encoding="utf-8")
+    guide = (clone / "docs" / "sessions-and-recordings.md").read_text(encoding="utf-8")
     example = guide.partition("```json\n")[2].partition("```")[0]
     found = read_bytes(example.encode())
 

@@ -13,6 +13,7 @@ FILES = [
         ("raftviz", "*.py"),
         ("lessons", "*.md"),
         ("assets", "*.md"),
+        ("docs", "*.md"),
         (".", "*.md"),
     )
     for path in sorted((CLONE / folder).glob(kind if folder == "." else f"**/{kind}"))

@@ -92,7 +92,7 @@ def test_a_class_takes_at_most_40_presses_before_its_reserve(plan):
 @each_class
 def test_a_class_plans_40_to_50_minutes_as_the_guide_says(plan):
     minutes = sum(slide.minutes for slide in slides_of(plan))
-    guide = (lesson_path().parent / "assets" / "guides" / "teaching.md").read_text("utf-8")
+    guide = (lesson_path().parent / "docs" / "teaching.md").read_text("utf-8")
     row = re.findall(r"(?m)^\| (?:first|second|third) \|.*\| (\d+) \| \d \|$", guide)
     assert 40 <= minutes == int(row[CLASSES.index(plan)]) <= 50
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.experiments.measures import MEASURES
 from raftviz.tools.experiments.studies import STUDY_WORDS, read_study
@@ -61,7 +61,7 @@ def test_sliders_begin_at_the_first_prepared_position() -> None:
 
 
 def test_guide_has_a_valid_example_and_names_each_line_and_measure() -> None:
-    guide = asset_path("guides", "scenario-language.md").read_text(encoding="utf-8")
+    guide = docs_path("scenario-language.md").read_text(encoding="utf-8")
     section = guide.partition("## Stories with sliders")[2].partition("\n## ")[0]
     assert read_study(section.split("```")[1].removeprefix("text")).sliders
     assert [word for word in (*STUDY_WORDS, *MEASURES) if f"`{word}" not in section] == []

@@ -122,7 +122,7 @@ def test_the_group_of_a_command_is_its_menu(menus: dict[str, list[QAction]]) -> 
 @pytest.mark.long
 def test_texts_name_existing_menu_entries(menus: dict[str, list[QAction]], clone: Path) -> None:
     titles = {command.id: command.title for command in COMMANDS}
-    folders = ("assets/guides/*.md", "lessons/**/*.md", "raftviz/**/*.py", "*.md")
+    folders = ("docs/**/*.md", "lessons/**/*.md", "raftviz/**/*.py", "*.md")
     paths = {
         path
         for folder in folders

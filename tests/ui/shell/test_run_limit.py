@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.units import ms
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.ui.base.files.autosave import AutosaveController
 from raftviz.ui.shell import run_limit
 from raftviz.ui.shell.run_limit import EVENT_LIMIT
@@ -29,7 +29,7 @@ def leave_playing(person):
 
 
 def test_the_guide_states_the_limit():
-    guide = asset_path("guides", "sessions-and-recordings.md").read_text(encoding="utf-8")
+    guide = docs_path("sessions-and-recordings.md").read_text(encoding="utf-8")
     assert f"{EVENT_LIMIT:,}" in guide
 
 

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLabel, QMainWindow, QMenu
 from pytestqt.qtbot import QtBot
 
 import raftviz
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.system.platforms import keyboard
 from raftviz.system.platforms.keyboard import SHORTCUT_IN_TEXT, native_keys
 from raftviz.teaching.lessons.library.catalog import shipped_folder
@@ -161,7 +161,7 @@ def test_the_list_of_shortcuts_finds_symbols() -> None:
 @pytest.mark.usefixtures("macos")
 @pytest.mark.usefixtures("shipped")
 def test_lessons_and_guides_show_the_keys_of_macos() -> None:
-    for path in [*shipped_folder().glob("*.md"), *asset_path("guides").glob("*.md")]:
+    for path in [*shipped_folder().glob("*.md"), *docs_path().glob("*.md")]:
         lines = path.read_text("utf-8").splitlines()
         for line in filter(re.compile("Ctrl|Alt|Shift|Pg|`F").search, lines):
             html = rich_text(line.strip("` ") if line.startswith("```") else line, LIGHT, {})

@@ -15,7 +15,7 @@ from raftviz.core.sim.history import Branch
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.cluster import Options
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.tools.experiments.studies import Positions, typical_study
 from raftviz.tools.experiments.sweep import StudyResult, run_study
 from raftviz.tools.search.verdict.adapted import adapted_verdict, with_moves
@@ -96,7 +96,7 @@ def _bug_story(link: WatchLink, options: Options) -> tuple[SideStory, int]:
 
 def _scenario_story(link: WatchLink) -> SideStory:
     """Return the part of a scenario that leads to the link's condition, and on to its outcome."""
-    run = Session.of_scenario(read_scenario(str(asset_path("guides", link.file))))
+    run = Session.of_scenario(read_scenario(str(docs_path(link.file))))
     places = filter(None, (link.place, link.outcome))
     conditions = [parse_condition(place, run.history.settings.servers) for place in places]
     states = (

@@ -14,20 +14,20 @@ from PySide6.QtGui import (
     QTextDocument,
 )
 
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.base.widgets.safe_html import PageBrowser
 
-PICTURE_LINK = re.compile(r"\]\((\.\./pictures/([\w-]+)\.png)\)")
+PICTURE_LINK = re.compile(r"\]\((pictures/([\w-]+)\.png)\)")
 """Finds the address and the name of a picture in a guide."""
 
 _PICTURE_CHARACTER = "\N{OBJECT REPLACEMENT CHARACTER}"
 
 
 def picture_file(name: str, theme: Theme) -> str:
-    """Return the name of a picture's file in ``assets/pictures``."""
+    """Return the name of a picture's file in ``docs/pictures``."""
     return f"{name}-dark.png" if theme.dark else f"{name}.png"
 
 
@@ -77,7 +77,7 @@ class GuidePage(PageBrowser):
         """Show Markdown. Links for which ``is_link`` returns False become plain text."""
         self._pictures, files = [], {}
         for address, name in PICTURE_LINK.findall(text):
-            file = str(asset_path("pictures") / picture_file(name, theme))
+            file = str(docs_path("pictures") / picture_file(name, theme))
             if QImageReader(file).canRead():
                 files[address] = file
         addresses = {address: address for address in files}

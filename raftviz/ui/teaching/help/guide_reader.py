@@ -15,7 +15,7 @@ from raftviz.core.reference.questions import (
     raft_questions,
 )
 from raftviz.core.session.session import Session
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.default_program import open_in_default_program
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -35,7 +35,7 @@ _LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
 
 def guide_file(guide: str) -> Path:
     """Return the path of a guide, given its file name without the ending."""
-    return asset_path("guides", f"{guide}.md")
+    return docs_path(f"{guide}.md")
 
 
 class GuideReader(View):

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QListWidget, QListWidgetItem
 
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.teaching.help.guide_page import GuidePage
 from raftviz.ui.teaching.help.guide_reader import GuideReader, guide_file
@@ -23,14 +23,13 @@ _READERS = {
     "Teacher": ("teaching", "homework", "writing-lessons", "sharing"),
     "Implementer": ("check-your-raft", "sessions-and-recordings", "python"),
     "Operator": ("debug-your-raft", "real-clusters", "commands"),
-    "Contributor": ("architecture", "checks-and-releases", "file-formats", "performance"),
 }
-"""The guides for each reader, in the order of the list. The README has the same groups."""
+"""The guides for each reader, in the order of the list. The README adds those in ``docs/development``."""
 
 
 def guides_by_reader() -> dict[str, list[str]]:
     """Return the file names of the guides without the ending. Files without a reader are under “Other”."""
-    names = {path.stem for path in asset_path("guides").glob("*.md")}
+    names = {path.stem for path in docs_path().glob("*.md")}
     groups = {
         reader: [name for name in known if name in names] for reader, known in _READERS.items()
     }

@@ -9,7 +9,7 @@ from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
 from raftviz.ui.teaching.help import guide_page
 from raftviz.ui.teaching.help.guide_page import GuidePage
 
-HOME = "../pictures/home.png"
+HOME = "pictures/home.png"
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_no_gap_follows_a_picture(page: GuidePage) -> None:
     assert 1 < text_top / picture(page).deviceIndependentSize().height() < 1.2
 
 
-@pytest.mark.parametrize("address", ["../pictures/gone.png", "../pictures/../pictures/home.png"])
+@pytest.mark.parametrize("address", ["pictures/gone.png", "pictures/../pictures/home.png"])
 def test_another_picture_becomes_its_description(page: GuidePage, address: str) -> None:
     show(page, address)
     assert page.toPlainText().strip() == "[A description]"

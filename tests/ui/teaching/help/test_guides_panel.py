@@ -10,7 +10,7 @@ from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.reference.questions import raft_questions
-from raftviz.resources import asset_path
+from raftviz.resources import docs_path
 from raftviz.ui.base.theme.theme import DARK, LIGHT
 from raftviz.ui.teaching.help import guide_reader, guides_panel
 from raftviz.ui.teaching.help.guide_reader import anchor
@@ -74,7 +74,7 @@ def test_a_late_section_of_a_long_guide_is_drawn(qtbot: QtBot) -> None:
 
 
 def test_every_guide_is_listed() -> None:
-    assert {f"{guide}.md" for guide in GUIDES} == {p.name for p in asset_path("guides").iterdir()}
+    assert {f"{guide}.md" for guide in GUIDES} == {p.name for p in docs_path().glob("*.md")}
 
 
 @pytest.mark.long
