@@ -17,7 +17,8 @@ from tempfile import mkdtemp
 import pytest
 
 from raftviz.resources import DATA_VARIABLE
-from raftviz.teaching.lessons.library.catalog import LessonFile, all_lessons
+from raftviz.teaching.lessons.library.catalog import LessonFile, read_listed_file
+from raftviz.teaching.lessons.parsing.outline import shipped_files
 
 SAMPLES = Path(__file__).parent / "files" / "sample-course"
 
@@ -43,6 +44,6 @@ def shipped_course() -> Iterator[None]:
 
 @cache
 def shipped_lessons() -> list[LessonFile]:
-    """Return the lessons and challenges that come with raftviz, by the numbers of their files."""
+    """Return the lessons and challenges that come with raftviz, beginning with the course."""
     with shipped_course():
-        return sorted(all_lessons(), key=lambda found: found.path)
+        return [read_listed_file(path) for path in shipped_files()]

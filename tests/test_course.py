@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.library.catalog import all_lessons, names_of, ship
 from raftviz.teaching.lessons.parsing.parser import _DIRECTIVES
 from tests.course import SAMPLES
 
-FILES = sorted(SAMPLES.glob("*.md"))
+FILES = sorted(SAMPLES.rglob("*.md"))
 
 
 def test_the_samples_have_every_kind_of_block() -> None:
@@ -21,7 +21,9 @@ def test_the_samples_have_every_kind_of_block() -> None:
 
 @pytest.mark.usefixtures("shipped")
 def test_each_sample_replaces_a_shipped_file() -> None:
-    assert [path.name for path in FILES if not (shipped_folder() / path.name).exists()] == []
+    assert [
+        path.name for path in FILES if not (shipped_folder() / path.relative_to(SAMPLES)).exists()
+    ] == []
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ def test_scenarios_are_found() -> None:
 
 
 def test_lessons_are_found() -> None:
-    assert list(data.lesson_path().glob("*.md"))
+    assert list(data.lesson_path("course").glob("*.md"))
 
 
 def test_installed_files_take_precedence_over_files_of_a_checkout(

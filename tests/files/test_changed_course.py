@@ -46,7 +46,7 @@ def course(shipped, tmp_path, monkeypatch):
         asset_path("progress", "fourteenth-edition.zip"),
         tmp_path / "released",
     )
-    shutil.copy(tmp_path / "released" / "lessons" / "04-split-votes.md", folder)
+    shutil.copy(tmp_path / "released" / "lessons" / "04-split-votes.md", folder / "course")
     monkeypatch.setenv(DATA_VARIABLE, str(tmp_path))
 
 
@@ -113,7 +113,7 @@ def test_a_saved_assignment_keeps_its_questions_and_clients():
 
 
 def test_work_on_a_new_lesson_still_counts_after_the_lesson_is_removed():
-    path = find_lesson(NAME).rename(shipped_folder() / "04-new.md")
+    path = find_lesson(NAME).rename(shipped_folder() / "course" / "04-new.md")
     saved, key = homework("new"), f"new@{edition_of(path.read_bytes())}"
     path.unlink()
     assert read_assignment(saved).items[0].work_keys("")[0] == key

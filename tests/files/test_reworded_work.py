@@ -66,7 +66,7 @@ def reword_course(tmp_path, monkeypatch):
         shutil.copytree(lesson_path(), tmp_path / "lessons")
         for path in shipped_files():
             text = reworded(path.read_text(encoding="utf-8"), with_was=with_was)
-            (tmp_path / "lessons" / path.name).write_text(text, encoding="utf-8")
+            (tmp_path / "lessons" / path.parent.name / path.name).write_text(text, encoding="utf-8")
         monkeypatch.setenv(DATA_VARIABLE, str(tmp_path))
 
     return reword

@@ -26,7 +26,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from tests.guides.figure_canvas import FONT, HEIGHT, INK, MARGIN, MUTED, WIDTH, Canvas
 from tests.guides.proof_figures import BUILD_UPS, CARD_SIZE, FIGURES, Figure, draw_summary_card
 
-LESSONS = Path(__file__).parents[2] / "lessons"
+CLASSES = Path(__file__).parents[2] / "lessons" / "classes"
 
 ACCENT, TINT = LIGHT.accent, LIGHT.raised
 LEFT, CENTER = Qt.AlignmentFlag.AlignLeft, Qt.AlignmentFlag.AlignHCenter
@@ -356,8 +356,8 @@ if __name__ == "__main__":
     application = QGuiApplication(["class_figures", "-platform", "offscreen"])
     if not QFontDatabase.hasFamily(FONT):
         raise SystemExit(f"Install the font {FONT}. The text doesn't fit in any other font.")
-    write_overview(LESSONS / "raft-overview.pdf")
-    write_proof(LESSONS / "raft-proof.pdf")
+    write_overview(CLASSES / "raft-overview.pdf")
+    write_proof(CLASSES / "raft-proof.pdf")
     for proof_figure in FIGURES:
-        (LESSONS / "proof" / f"{proof_figure.name}.svg").write_bytes(svg_of(proof_figure))
-    write_summary_card(LESSONS / "proof" / "summary-card.png")
+        (CLASSES / "proof" / f"{proof_figure.name}.svg").write_bytes(svg_of(proof_figure))
+    write_summary_card(CLASSES / "proof" / "summary-card.png")

@@ -29,7 +29,7 @@ from raftviz.extras.check.window.target import CheckTarget
 from raftviz.raft.cluster import Options
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.teaching.write_raft.starting_code import starting_file
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
@@ -315,7 +315,7 @@ def log_report(window: MainWindow) -> QWidget:
 
 
 def slide(window: MainWindow) -> QWidget:
-    window.class_plans.open(str(shipped_folder() / "figure-8.plan.md"))
+    window.class_plans.open(str(classes_folder() / "figure-8.plan.md"))
     wait_until(lambda: window.class_plans.show.is_visible)
     situations.presented(window)
     window.resize(*SIZE)

@@ -7,10 +7,10 @@ from raftviz.raft.log import Log
 from raftviz.raft.rules import log_is_up_to_date
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
-from tests.guides.class_figures import LESSONS
+from tests.guides.class_figures import CLASSES
 from tests.guides.proof_figures import BUILD_UPS, CANDIDATES, FIGURE_8, FIGURES, VOTER_LOG
 
-PROOF = LESSONS / "raft-proof.pdf"
+PROOF = CLASSES / "raft-proof.pdf"
 
 
 def letters(text):
@@ -24,12 +24,12 @@ def test_the_pages_have_the_titles_of_the_figures():
 
 @pytest.mark.slow
 def test_each_slide_of_the_proof_goes_through_the_stops_of_its_figure():
-    slides = read_plan((LESSONS / "second-class.plan.md").read_bytes()).slides
+    slides = read_plan((CLASSES / "second-class.plan.md").read_bytes()).slides
     proof = (
         slide for slide in slides if slide.picture.startswith(PROOF.name) and not slide.directives
     )
     for slide in proof:
-        picture = SlidePicture.find(slide.picture, LESSONS)
+        picture = SlidePicture.find(slide.picture, CLASSES)
         end = picture.page - len(FIGURES)
         shown = [
             (figure.title, lines)
@@ -58,7 +58,7 @@ def test_a_page_has_the_sentences_of_its_figure(page):
 
 
 def test_each_figure_has_an_svg_file_with_its_title():
-    files = {path.stem: path.read_text("utf-8") for path in (LESSONS / "proof").glob("*.svg")}
+    files = {path.stem: path.read_text("utf-8") for path in (CLASSES / "proof").glob("*.svg")}
     assert files.keys() == {figure.name for figure in FIGURES}
     assert all(f"<title>{figure.title}</title>" in files[figure.name] for figure in FIGURES)
 

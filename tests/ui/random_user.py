@@ -149,7 +149,7 @@ class RandomUser:
         shipped = [
             *ROOT.glob("assets/scenarios/*.raft"),
             *ROOT.glob("assets/traces/*.jsonl"),
-            *ROOT.glob("lessons/*.md"),
+            *ROOT.glob("lessons/*/*.md"),
             *ROOT.glob("tests/files/*/*.raft"),
         ]
         damaged = []

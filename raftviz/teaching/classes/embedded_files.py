@@ -76,7 +76,7 @@ def linked_sources(slide: Slide, folders: Sequence[Path]) -> list[LessonSource]:
 
 
 def _shipped_pictures(text: str) -> dict[str, bytes]:
-    paths = picture_paths(text, catalog.shipped_folder())
+    paths = picture_paths(text, catalog.classes_folder())
     return {source: file.read_bytes() for source, file in paths}
 
 

@@ -31,7 +31,7 @@ def lesson_files(slide: Slide, folders: Sequence[Path]) -> tuple[Directive, ...]
     if len(sources) > 1:
         lesson = result_of(preparing_best(slide, sources)).text or lesson
     text, shown = decode_text(lesson.data, kind="lesson"), lesson.parse_with_pictures().pictures
-    paths = picture_paths(text, lesson.path.parent if lesson.path else catalog.shipped_folder())
+    paths = picture_paths(text, lesson.path.parent if lesson.path else catalog.classes_folder())
     pictures = {source: file.read_bytes() for source, file in paths if source in shown}
     is_installed = lesson.path is not None and catalog.is_bundled(lesson.path)
     return file_directives(name, marked_as_copy(name, text) if is_installed else text, pictures)

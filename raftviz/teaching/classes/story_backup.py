@@ -7,6 +7,7 @@ from pathlib import Path
 import attrs
 from attrs.validators import deep_mapping, instance_of, min_len, optional
 
+from raftviz.compat.moved_files import current_path
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
 from raftviz.teaching.classes.prepared_slide import SlideError
@@ -49,7 +50,7 @@ class StoryBackup:
             fields = json.loads(data)
             original, *parts = read_plan(str(fields["slides"]).encode()).slides
             location = SaveLocation(
-                Path(fields["plan"]) if fields["plan"] else None, fields["number"]
+                Path(current_path(fields["plan"])) if fields["plan"] else None, fields["number"]
             )
             return cls(location, original, parts, fields["proposed_title"], fields["typed"])
         except (ValueError, TypeError, KeyError, RecursionError, ScriptError) as error:

@@ -7,6 +7,7 @@ from typing import Any, Generic, TypeVar
 
 from PySide6.QtCore import QByteArray, QObject, QRect, QSettings, QStandardPaths, Qt, Signal
 
+from raftviz.compat.moved_files import current_path
 from raftviz.core.session.playback import SPEEDS
 from raftviz.ui.base.theme.theme import THEMES
 
@@ -101,7 +102,7 @@ class Preferences(QObject):
     """The playback speed at startup, or None if raftviz chooses the speed (*Auto*)."""
     welcome = _switch("start/welcome", default=True)
     """Whether the home page appears at startup."""
-    last_opened = _Setting("files/last", "", str)
+    last_opened = _Setting("files/last", "", lambda kept: current_path(str(kept)))
     """The path of the file or lesson that was opened last. The home page lists it first.
 
     The path is empty if the last session was closed with unsaved changes.
@@ -193,7 +194,7 @@ class Preferences(QObject):
     @property
     def recent(self) -> list[str]:
         """The recently opened or saved files, latest first."""
-        return self._items("files/recent")
+        return [*dict.fromkeys(map(current_path, self._items("files/recent")))]
 
     def add_recent(self, file: str) -> None:
         """Add a file to the top of the list of recent files."""

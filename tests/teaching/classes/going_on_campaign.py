@@ -29,7 +29,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from tests.teaching.classes.ready_classes import CLASSES
 
 MOST_STEPS = 150
@@ -150,9 +150,9 @@ def fault_of(detour):
 
 def live_stops(plan):
     """Yield the name of each position at which a slide stops, and a session that shows it."""
-    slides = read_plan((shipped_folder() / f"{plan}.plan.md").read_bytes()).slides
+    slides = read_plan((classes_folder() / f"{plan}.plan.md").read_bytes()).slides
     for number, slide in enumerate(slides, 1):
-        prepared = result_of(preparing(slide, shipped_folder(), ()))
+        prepared = result_of(preparing(slide, classes_folder(), ()))
         if not (prepared and prepared.has_cluster):
             continue
         while prepared.find_more_stops():

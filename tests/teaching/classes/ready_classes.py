@@ -9,7 +9,7 @@ CLASSES = ("class-of-45-minutes", "second-class", "third-class")
 
 SHORT_TALK = "raft-in-ten-minutes"
 
-_FOLDER = Path(__file__).parents[3] / "lessons"
+_FOLDER = Path(__file__).parents[3] / "lessons" / "classes"
 
 
 @cache

@@ -13,7 +13,7 @@ from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework.packing import packed
-from raftviz.teaching.lessons.library.catalog import find_lesson, shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder, find_lesson, shipped_folder
 from raftviz.teaching.lessons.parsing.editions import marked_as_copy
 
 pytestmark = pytest.mark.usefixtures("shipped")
@@ -125,7 +125,7 @@ def test_a_slide_whose_lesson_cannot_be_found_is_saved_as_it_is(name):
 
 
 def test_the_included_plans_show_todays_lessons():
-    for path in shipped_folder().glob("*.plan.md"):
+    for path in classes_folder().glob("*.plan.md"):
         for slide in read_plan(path.read_bytes()).slides:
             assert not any(slide.lesson_versions), slide.title
 

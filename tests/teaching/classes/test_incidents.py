@@ -22,7 +22,7 @@ from raftviz.teaching.classes.what_if.incidents import (
 from raftviz.teaching.classes.what_if.outcome import outcome_of
 from raftviz.teaching.classes.what_if.recovery import Recovery
 from raftviz.teaching.classes.what_if.sent_messages import losable_messages
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from tests.teaching.classes.booking_positions import BOOKING, end_of
 from tests.teaching.classes.lost_messages import dropped, final_state
 from tests.teaching.classes.ready_classes import CLASSES
@@ -179,8 +179,8 @@ def test_with_the_clock_the_client_of_a_story_does_not_retry_by_itself() -> None
 @pytest.mark.usefixtures("shipped")
 @pytest.mark.parametrize("plan", CLASSES)
 def test_on_live_slides_a_story_adds_only_what_its_title_names(plan: str) -> None:
-    for slide in read_plan((shipped_folder() / f"{plan}.plan.md").read_bytes()).slides:
-        prepared = result_of(preparing(slide, shipped_folder(), ()))
+    for slide in read_plan((classes_folder() / f"{plan}.plan.md").read_bytes()).slides:
+        prepared = result_of(preparing(slide, classes_folder(), ()))
         if prepared and prepared.has_cluster:
             while prepared.find_more_stops():
                 pass

@@ -12,7 +12,7 @@ from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
 from raftviz.teaching.classes.slide_runs import question_in
 from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
-from raftviz.teaching.lessons.library.catalog import lessons_in, read_file
+from raftviz.teaching.lessons.library.catalog import classes_folder, lessons_in, read_file
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.rounds.other_answer import other_answer
@@ -122,9 +122,9 @@ def test_a_restart_keeps_only_what_the_slide_puts_on_disk():
 
 @pytest.mark.parametrize("file", ["raft-overview.pdf", "raft-proof.pdf"])
 def test_each_figure_has_a_slide_with_its_title(file):
-    titles = [*page_titles(lesson_path(file))]
+    titles = [*page_titles(lesson_path("classes", file))]
     shown = {
-        (titles[SlidePicture.find(slide.picture, lesson_path()).page - 1], slide.shown_title)
+        (titles[SlidePicture.find(slide.picture, classes_folder()).page - 1], slide.shown_title)
         for slide in slides_of(*CLASSES)
         if slide.picture.startswith(file)
     }
@@ -134,7 +134,7 @@ def test_each_figure_has_a_slide_with_its_title(file):
 def test_the_second_class_ends_with_the_guarantees_and_then_the_proof_in_its_order():
     titles = [slide.title for slide in filterfalse(is_reserve, slides_of("second-class"))]
     proof, overview = (
-        [*page_titles(lesson_path(f"raft-{name}.pdf"))] for name in ("proof", "overview")
+        [*page_titles(lesson_path("classes", f"raft-{name}.pdf"))] for name in ("proof", "overview")
     )
     assert titles[-13:] == [proof[0], *overview[3:5], *proof[1:10], proof[11]]
 
@@ -232,7 +232,9 @@ def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
     ],
 )
 def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
-    texts = (it.text for step in read_file(lesson_path(lesson)).steps for it in step.all(Prose))
+    texts = (
+        it.text for step in read_file(lesson_path("course", lesson)).steps for it in step.all(Prose)
+    )
     assert names <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
 
 

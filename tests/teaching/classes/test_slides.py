@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from tests.course import shipped_lessons
 from tests.teaching.classes.prepared_slides import prepared, slide_run
 
@@ -50,7 +50,7 @@ def test_a_lesson_stops_at_each_question_and_reaches_its_end(name: str) -> None:
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 def test_each_single_step_of_the_included_plan_has_stops() -> None:
-    plan = shipped_folder() / "class-of-45-minutes.plan.md"
+    plan = classes_folder() / "class-of-45-minutes.plan.md"
     steps = (slide for slide in read_plan(plan.read_bytes()).slides if "#" in slide.lesson)
     assert all(len(prepared(slide).stops) > 1 for slide in steps)
 

@@ -9,14 +9,14 @@ from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.classes.prepared_slide import SlideError
 from raftviz.teaching.classes.stop_choices import StopChoices, read_choices
 from raftviz.teaching.classes.stop_pages import stop_pages
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.teaching.lessons.parsing.directive import Directive
 from tests.teaching.classes.prepared_slides import prepared, slide_run
 from tests.teaching.lessons.lesson_steps import result
 
 
 def figure(number: int) -> Slide:
-    return read_plan((shipped_folder() / f"figure-{number}.plan.md").read_bytes()).slides[0]
+    return read_plan((classes_folder() / f"figure-{number}.plan.md").read_bytes()).slides[0]
 
 
 def test_figure_8_has_the_five_pictures_of_the_paper_with_a_vote_at_the_third() -> None:

@@ -10,11 +10,11 @@ from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 
-LESSONS = {int(found.path.name[:2]): found for found in shipped_lessons()}
+LESSONS = {found.name: found for found in shipped_lessons()}
 
 
-def text_of(number):
-    return LESSONS[number].path.read_text(encoding="utf-8")
+def text_of(name):
+    return LESSONS[name].path.read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(
@@ -31,28 +31,26 @@ def test_a_definition_names_its_condition(word, condition) -> None:
 
 
 @pytest.mark.parametrize(
-    ("number", "title", "condition"),
+    ("name", "title", "condition"),
     [
-        (7, "Summary", "not to replicate"),
-        (8, "Summary", "If the check fails"),
-        (12, "Vote first, store later", "own term"),
-        (16, "Summary", "members"),
-        (17, "Summary", "previous change"),
-        (40, "The missing rule", "single-server"),
+        ("partitions", "Summary", "not to replicate"),
+        ("repairing-a-follower", "Summary", "If the check fails"),
+        ("why-raft-is-safe", "Vote first, store later", "own term"),
+        ("snapshots", "Summary", "members"),
+        ("changing-members", "Summary", "previous change"),
+        ("changing-members-and-leaders", "The missing rule", "single-server"),
     ],
 )
-def test_a_step_names_the_condition_of_its_statement(number, title, condition) -> None:
-    steps = text_of(number).split("\n# ")
+def test_a_step_names_the_condition_of_its_statement(name, title, condition) -> None:
+    steps = text_of(name).split("\n# ")
     (step,) = (step for step in steps if step.startswith(title))
     assert condition in step
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "number", [number for number in LESSONS if "can_win(it)" in text_of(number)]
-)
-def test_no_question_demands_that_a_sitting_leader_wins_an_election(number) -> None:
-    run, winners = LessonRun(LESSONS[number].lesson), []
+@pytest.mark.parametrize("name", [name for name in LESSONS if "can_win(it)" in text_of(name)])
+def test_no_question_demands_that_a_sitting_leader_wins_an_election(name) -> None:
+    run, winners = LessonRun(LESSONS[name].lesson), []
     for step in run.lesson.steps:
         list(run.solving(step))
         for answer in run.current.answers.values():

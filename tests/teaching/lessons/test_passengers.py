@@ -15,7 +15,7 @@ LESSONS = Path(__file__).parents[3] / "lessons"
 
 
 def test_passengers_and_clients_form_pairs():
-    for path in LESSONS.glob("*.md"):
+    for path in LESSONS.rglob("*.md"):
         text = path.read_text(encoding="utf-8")
         pairs = set(re.findall(r'request "?book (\w+)(?:.* from (C\d+))?', text))
         assert len(pairs) == len(dict(pairs)) == len({client for _, client in pairs}), path.name
@@ -59,5 +59,5 @@ def test_a_copy_in_homework_reserves_clients_only_in_the_shipped_edition(removed
 
 @pytest.mark.usefixtures("shipped")
 def test_a_shipped_lesson_gives_a_new_passenger_the_next_client():
-    moment = LessonRun(read_file(LESSONS / "03-a-leader-falls.md")).session.moment
+    moment = LessonRun(read_file(LESSONS / "course" / "03-a-leader-falls.md")).session.moment
     assert with_own_client(Request("book Kim"), moment).client == 2

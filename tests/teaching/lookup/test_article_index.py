@@ -125,7 +125,7 @@ def test_a_puzzle_is_found_only_by_its_title(name: str) -> None:
 
 
 def test_the_summary_of_a_case_is_not_quoted() -> None:
-    text = next(SAMPLES.glob("57-*.md")).read_text(encoding="utf-8")
+    text = next(SAMPLES.glob("cases/*.md")).read_text(encoding="utf-8")
     own = text.replace("needs: who-may-lead\n", "") + "\n# Summary\n\n- The culprit.\n"
     lesson = read_lesson(own, "own")
     assert lesson_article(lesson, hides_summary=False).text == lesson.title

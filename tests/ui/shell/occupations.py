@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QTextEdit, 
 
 from raftviz.core.session.selection import PickedServer
 from raftviz.files.scenario_files import shipped_scenarios
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.teaching.lessons.parsing.outline import CASES
 from raftviz.teaching.lookup.articles import Article
 from raftviz.ui.base.activities import Activity
@@ -85,7 +85,7 @@ def take_over(person):
 
 
 def open_class(person):
-    person.window.opener.open_path(str(shipped_folder() / "class-of-45-minutes.plan.md"))
+    person.window.opener.open_path(str(classes_folder() / "class-of-45-minutes.plan.md"))
 
 
 def await_round(person):

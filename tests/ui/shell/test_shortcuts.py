@@ -161,7 +161,7 @@ def test_the_list_of_shortcuts_finds_symbols() -> None:
 @pytest.mark.usefixtures("macos")
 @pytest.mark.usefixtures("shipped")
 def test_lessons_and_guides_show_the_keys_of_macos() -> None:
-    for path in [*shipped_folder().glob("*.md"), *docs_path().glob("*.md")]:
+    for path in [*shipped_folder().rglob("*.md"), *docs_path().glob("*.md")]:
         lines = path.read_text("utf-8").splitlines()
         for line in filter(re.compile("Ctrl|Alt|Shift|Pg|`F").search, lines):
             html = rich_text(line.strip("` ") if line.startswith("```") else line, LIGHT, {})
@@ -172,7 +172,9 @@ def test_lessons_and_guides_show_the_keys_of_macos() -> None:
 @pytest.mark.usefixtures("macos")
 def test_the_hints_of_a_lesson_show_the_keys_of_macos(person_with_own_window: Person) -> None:
     person = person_with_own_window  # A shared window would keep these keys in its tooltips.
-    person.window.lessons.open(str(shipped_folder() / "40-changing-members-and-leaders.md"))
+    person.window.lessons.open(
+        str(shipped_folder() / "further" / "changing-members-and-leaders.md")
+    )
     person.window.lessons.steps.go(6)
     person.window.lessons.tasks.open_hint()
     person.window.lessons.tasks.open_hint()

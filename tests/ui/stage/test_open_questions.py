@@ -55,7 +55,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "qapp")]
 
 NUMBERS = range(1, 1 + runs(1, 30))
 
-PLANS = sorted((Path(__file__).parents[3] / "lessons").glob("*.plan.md"))
+PLANS = sorted((Path(__file__).parents[3] / "lessons" / "classes").glob("*.plan.md"))
 
 OWN_QUESTION = """---
 title: Figure 8

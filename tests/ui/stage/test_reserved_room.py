@@ -37,8 +37,8 @@ from tests.teaching.classes.ready_classes import titled
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-LESSONS = Path(__file__).parents[3] / "lessons"
-FIGURES = sorted(LESSONS.glob("figure-*.plan.md"))
+CLASSES = Path(__file__).parents[3] / "lessons" / "classes"
+FIGURES = sorted(CLASSES.glob("figure-*.plan.md"))
 
 BOOKED = 'elect S1 with S2 S3; request "book Ann" to S1 from C1; copy S1 -> S2 S3'
 
@@ -67,7 +67,7 @@ def stage(qtbot) -> Stage:
 
 def stops(stage: Stage, slide: Slide) -> Iterator[int]:
     """Show each stop of a slide, and yield the number of its step."""
-    prepare = partial(preparing, slide, LESSONS, ())
+    prepare = partial(preparing, slide, CLASSES, ())
     prepared = result_of(prepare())
     if prepared is None or not prepared.shows_cluster or prepared.picture == "figure":
         return
@@ -111,7 +111,7 @@ def assert_nothing_moves(stage: Stage, slide: Slide) -> None:
 @pytest.mark.parametrize("plan", FIGURES, ids=lambda path: path.name)
 def test_a_shipped_figure_keeps_its_grid(plan: Path):
     (slide,) = read_plan(plan.read_bytes()).slides
-    prepared, grids = result_of(preparing(slide, LESSONS, ())), set()
+    prepared, grids = result_of(preparing(slide, CLASSES, ())), set()
     room = slide_room(LogsRoom(870, 600, has_ring=False))
     for stop in prepared.stops:
         prepared.restore(stop)
@@ -122,7 +122,7 @@ def test_a_shipped_figure_keeps_its_grid(plan: Path):
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    "plan", sorted({*LESSONS.glob("*.plan.md")} - {*FIGURES}), ids=lambda path: path.name
+    "plan", sorted({*CLASSES.glob("*.plan.md")} - {*FIGURES}), ids=lambda path: path.name
 )
 def test_nothing_moves_between_the_stops_of_a_shipped_slide(stage: Stage, plan: Path):
     for slide in read_plan(plan.read_bytes()).slides:

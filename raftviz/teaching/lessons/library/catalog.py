@@ -46,6 +46,11 @@ def shipped_folder() -> Path:
     return lesson_path()
 
 
+def classes_folder() -> Path:
+    """Return the folder of the ready-made classes and their figures."""
+    return lesson_path("classes")
+
+
 def is_bundled(path: Path) -> bool:
     """Return whether a lesson comes with raftviz and must not be changed."""
     return path.resolve().is_relative_to(shipped_folder().resolve())
@@ -62,12 +67,16 @@ def is_plan(source: LessonSource) -> bool:
 
 
 def lessons_in(folder: Path) -> Iterator[Path]:
-    """Return the lesson files in a folder, sorted by name."""
+    """Return the lesson files in a folder, sorted by name. Only raftviz's own folder has subfolders."""
+    if folder.resolve() == shipped_folder().resolve():
+        return iter(shipped_files())
     return _files_in(folder, DocumentKind.LESSON)
 
 
 def plans_in(folder: Path) -> Iterator[Path]:
     """Return the class plans in a folder, sorted by name."""
+    if folder.resolve() == shipped_folder().resolve():
+        folder = classes_folder()
     return _files_in(folder, DocumentKind.CLASS_PLAN)
 
 
@@ -148,7 +157,7 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
         if f"{wanted}#{step}" in summary.former_links:
             return summary.path
     known = {name_of(found): found for found in shipped_files()}
-    for folder in () if wanted in known else (shipped_folder(), *folders):
+    for folder in () if wanted in known else folders:
         for found in lessons_in(folder):
             known.setdefault(name_of(found), found)
     if found_by_name := known.get(wanted):

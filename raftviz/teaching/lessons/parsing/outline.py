@@ -288,7 +288,7 @@ def place_in_list(
 
     Challenges follow the lessons with the same ``order``, and those that count moves come first. So a
     challenge takes the ``order`` of its chapter's last lesson. To insert a lesson into the course, raise the
-    ``order`` of all later lessons and challenges, and the numbers of their files.
+    ``order`` of all later lessons and challenges, and the numbers of the later files in ``course``.
     """
     return order, is_challenge, not counts_moves, path.name if is_challenge else name_of(path)
 
@@ -330,8 +330,12 @@ class LessonSummary:
 
 
 def shipped_files() -> list[Path]:
-    """Return the files of the lessons and challenges that come with raftviz, without opening them."""
-    return [*lesson_path().glob("[0-9]*.md")]
+    """Return the files of the lessons and challenges that come with raftviz, without opening them.
+
+    The course comes first, in its order.
+    """
+    files = (path for path in lesson_path().rglob("*.md") if ".plan" not in path.suffixes)
+    return sorted(files, key=lambda path: (path.parent.name != "course", path))
 
 
 def shipped_summaries() -> list[LessonSummary]:

@@ -29,6 +29,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     lesson_numbers,
     lesson_summary,
     main_path,
+    name_of,
     shipped_files,
     shipped_summaries,
     shipped_summary,
@@ -133,7 +134,8 @@ def course_item(
 
 def knows_timers(store: ProgressStore) -> bool:
     """Return whether the current student has finished lesson 3, which explains election timers."""
-    lessons = (shipped_summary(path).ids for path in shipped_files() if path.name.startswith("03-"))
+    files = (path for path in shipped_files() if name_of(path) == "a-leader-falls")
+    lessons = (shipped_summary(path).ids for path in files)
     return any(len(store.progress_in(ids).steps) == len(ids.steps) for ids in lessons)
 
 

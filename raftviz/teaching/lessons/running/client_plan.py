@@ -1,6 +1,7 @@
 """Find out from a lesson's statements which clients book for which passengers."""
 
 from itertools import chain
+from pathlib import Path
 
 from raftviz.core.sim.actions.types import Request, SetRequests
 from raftviz.core.sim.clients.client_names import ClientPlan, sole_passengers
@@ -27,6 +28,6 @@ def client_plan(lesson: Lesson) -> ClientPlan:
     free = {passenger for client, passenger in bookings if not client}
     # Which client is idle depends on the student, so each of the first clients can get these bookings.
     possible = [(-1 - at, passenger) for at in range(len(free)) for passenger in free]
-    is_own = lesson.name == UNSTORED or lesson.folder == str(lesson_path())
+    is_own = lesson.name == UNSTORED or Path(lesson.folder).is_relative_to(lesson_path())
     is_shipped = is_own or (not free and is_shipped_copy(lesson.data))
     return ClientPlan(sole_passengers(fixed + possible), reuses_clients=not is_shipped)

@@ -1,7 +1,7 @@
 """Class plans in the window: a teacher collects slides, and shows them on a projector with two keys.
 
 ``teaching.classes`` introduces plans, slides, stops and votes. This package has their widgets and controllers.
-When a teacher opens ``lessons/class-of-45-minutes.plan.md``, ``ClassPlans`` reads the file, and saves each
+When a teacher opens ``lessons/classes/class-of-45-minutes.plan.md``, ``ClassPlans`` reads the file, and saves each
 later change at once. ``SlideCache`` simulates the slides in the background. ``SlideShow`` puts the first one
 into the window, and the forward key plays from its stop "three copies" to "first sale". After the last stop,
 the next slide opens. A separate dialog sets homework, which is a plan whose slides have points.

@@ -10,7 +10,7 @@ from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_o
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
-from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.sizes import CAPTION_PX
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
@@ -74,7 +74,7 @@ def classes_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
 
 
 def _ready_tile(plans: ClassPlans, name: str) -> Tile:
-    path, (title, about) = shipped_folder() / f"{name}.plan.md", PLANS[name]
+    path, (title, about) = classes_folder() / f"{name}.plan.md", PLANS[name]
     minutes = sum(slide.minutes for slide in _plan_in(path).slides)
     return Tile(name, title, f"{minutes} min · {about}", partial(plans.open, str(path))).arrange()
 

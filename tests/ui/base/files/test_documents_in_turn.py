@@ -37,9 +37,9 @@ def test_each_kind_of_document_opens_after_each_other_kind(shared_window, qtbot,
         "recording": ([clone / "assets/traces/two-leaders.jsonl"], {"alpha", "beta", "gamma"}),
         "logs": (write_etcd_logs(tmp_path), set(IDS)),
         "page": ([clone / "assets/lost-entry.html"], standard),
-        "lesson": ([clone / "lessons/03-a-leader-falls.md"], standard),
+        "lesson": ([clone / "lessons/course/03-a-leader-falls.md"], standard),
         "final test": (["final-test-1"], standard),
-        "plan": ([lesson_path("class-of-45-minutes.plan.md")], standard),
+        "plan": ([lesson_path("classes", "class-of-45-minutes.plan.md")], standard),
     }
     order, first = in_every_order([*documents]), {}
     assert set(pairwise(order)) == set(product(documents, repeat=2))

@@ -78,7 +78,7 @@ def moments_of_lessons():
 
 
 def moments_of_classes():
-    folder = Path(shipped_lessons()[0].path).parent
+    folder = shipped_lessons()[0].path.parents[1] / "classes"
     for path in sorted(folder.glob("*.plan.md")):
         for planned in read_plan(path.read_bytes()).slides:
             slide, number = result_of(preparing(planned, folder, ())), 0

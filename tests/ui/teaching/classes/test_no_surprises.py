@@ -13,7 +13,7 @@ from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.figure_view import FigureView
@@ -53,7 +53,8 @@ __all__ = ["one_screen", "person"]
 
 
 PLANS = sorted(
-    path.name.partition(".")[0] for path in Path(__file__).parents[4].glob("lessons/*.plan.md")
+    path.name.partition(".")[0]
+    for path in Path(__file__).parents[4].glob("lessons/classes/*.plan.md")
 )
 
 PIXELS_PER_LETTER = 13
@@ -333,7 +334,7 @@ class TestIncludedPlans:
     def test_each_page_down_shows_another_text_that_suits_a_hall(
         self, person: Person, plan
     ) -> None:
-        person.window.class_plans.open(str(shipped_folder() / f"{plan}.plan.md"))
+        person.window.class_plans.open(str(classes_folder() / f"{plan}.plan.md"))
         show, before = person.window.class_plans.show, None
         click_remote(person, "F5")
         resize(person, 1366, 768)

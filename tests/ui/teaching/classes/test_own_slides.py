@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.cli.run_source import RunSource
 from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.teaching.classes import exports
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
@@ -126,7 +126,7 @@ class TestAdding:
         assert (slides.currentRow(), drop.isAccepted()) == (row, False)
 
     def test_the_copy_of_an_included_plan_has_the_file(self, person: Person, deck: Path) -> None:
-        person.window.class_plans.open(str(shipped_folder() / "figure-7.plan.md"))
+        person.window.class_plans.open(str(classes_folder() / "figure-7.plan.md"))
         person.drop(deck)
         assert middle_of(person.window) == RED
 

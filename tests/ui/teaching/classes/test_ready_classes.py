@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.teaching.classes.class_plan import ENDING, read_plan
 from raftviz.teaching.classes.slide_pictures import picture_files
-from raftviz.teaching.lessons.library.catalog import plans_in, shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in, shipped_folder
 from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
 from raftviz.ui.teaching.classes.what_if.another_rule import show_change
 from raftviz.ui.teaching.home.tiles import Tile
@@ -66,13 +66,13 @@ def test_a_click_on_an_answer_counts_a_hand(person: Person) -> None:
 @pytest.mark.parametrize("is_edited", [True, False])
 def test_a_copy_of_a_class_has_its_figures(person: Person, tmp_path: Path, is_edited) -> None:
     plans = person.window.class_plans
-    plans.open(str(shipped_folder() / "second-class.plan.md"))
+    plans.open(str(classes_folder() / "second-class.plan.md"))
     if is_edited:
         plans.change(plans.show.slides[:-1], 0)
     else:
         plans.save_as(tmp_path / "copy.plan.md")
     plans.show.cache.stop()
-    assert plans.folder != shipped_folder()
+    assert plans.folder != classes_folder()
     assert len([*picture_files(plans.show.slides, plans.folder)]) == 18
 
 

@@ -97,7 +97,7 @@ FIGURES = "raft-overview.pdf"
 def ready_class(shipped: object, person: Person, tmp_path: Path) -> ClassPlans:
     """The second class. The lessons folder has another file with the name of its figures."""
     write_deck(tmp_path / FIGURES)
-    person.window.class_plans.open(str(lesson_path("second-class.plan.md")))
+    person.window.class_plans.open(str(lesson_path("classes", "second-class.plan.md")))
     return person.window.class_plans
 
 
@@ -119,7 +119,9 @@ def test_a_copy_of_a_class_has_its_own_figures(
     if way == "undo":
         ready_class.history.undo()
     assert ready_class.path.parent == tmp_path
-    assert figures_of(ready_class.path) == figures_of(lesson_path("second-class.plan.md"))
+    assert figures_of(ready_class.path) == figures_of(
+        lesson_path("classes", "second-class.plan.md")
+    )
     assert (tmp_path / FIGURES).read_bytes() == other
 
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractButton, QLabel
 
 from raftviz.compat.archived_lessons import archived_text
 from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.ui.shell.figure_view import FigureView
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def show(person: Person) -> SlideShow:
-    person.window.class_plans.open(str(shipped_folder() / "figure-8.plan.md"))
+    person.window.class_plans.open(str(classes_folder() / "figure-8.plan.md"))
     return person.window.class_plans.show
 
 

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.classes.story_lesson import lesson_obstacle
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.teaching.lessons.library.source import final_test_source
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.ui.base.files.controller import KEPT
@@ -256,7 +256,7 @@ def test_a_slide_that_another_program_has_changed_meanwhile_stays(person, tmp_pa
 @pytest.mark.long
 def test_each_stop_of_a_figure_has_one_picture(person):
     plans = person.window.class_plans
-    plans.open(str(shipped_folder() / "figure-8.plan.md"))
+    plans.open(str(classes_folder() / "figure-8.plan.md"))
     edit_slide(person.window.context, plans, 0)
     cards = [card for card in drawn(dialog_of(person)) if card.is_kept]
     assert [card.picture.picture.isNull() for card in cards] == [False] * 5

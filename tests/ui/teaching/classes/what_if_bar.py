@@ -6,7 +6,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from raftviz.core.session.selection import PickedServer
-from raftviz.teaching.lessons.library.catalog import shipped_folder
+from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
 from tests.teaching.classes.ready_classes import place_of
@@ -19,7 +19,7 @@ def present(
 ) -> SlideShow:
     """Begin a talk at a stop. On one screen, the other slides are prepared only when they open."""
     plans = person.window.class_plans
-    plans.open(str((folder or shipped_folder()) / f"{plan}.plan.md"))
+    plans.open(str((folder or classes_folder()) / f"{plan}.plan.md"))
     plans.show.open(slide, stop)
     press(person, "present")
     if person.window.presenter.console is None:

@@ -257,7 +257,7 @@ def test_the_closing_screen_has_the_offer_that_a_question_has_delayed(
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 def test_a_challenge_that_states_its_wrong_rule_names_no_missing_rule(person: Person) -> None:
-    win(person, str(Path(__file__).parents[4] / "lessons" / "47-half-is-enough.md"))
+    win(person, str(Path(__file__).parents[4] / "lessons" / "challenges/01-half-is-enough.md"))
     assert offer(person)
     assert not panel(person).findChildren(MissingRule)
 

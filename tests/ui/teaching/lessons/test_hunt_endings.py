@@ -21,8 +21,8 @@ LESSONS = Path(__file__).parents[4] / "lessons"
 COMPARE = "\n```{compare}\n```\n"
 
 
-def text_of(number: int) -> str:
-    return next(LESSONS.glob(f"{number}-*.md")).read_text(encoding="utf-8")
+def text_of(name: str) -> str:
+    return next(LESSONS.rglob(f"*{name}.md")).read_text(encoding="utf-8")
 
 
 def finished(lesson: Lesson) -> LessonRun:
@@ -43,7 +43,7 @@ def compared_story(lesson: Lesson) -> SideStory:
 @pytest.fixture(scope="module")
 def stories() -> dict[str, SideStory]:
     """The story of each bug that a shipped hunt or a week can have."""
-    texts = [path.read_text(encoding="utf-8") for path in LESSONS.glob("[0-9]*.md")]
+    texts = [path.read_text(encoding="utf-8") for path in LESSONS.glob("further/*.md")]
     texts += [
         weekly_lesson(date.fromisocalendar(2027, at + 1, 1)) for at in range(len(hunt_files()))
     ]
@@ -109,15 +109,15 @@ def test_an_ending_about_values_draws_them(stories: dict[str, SideStory]) -> Non
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [50, 52])
-def test_the_ending_names_the_passenger_instead_of_a_property(number: int) -> None:
-    run = finished(read_lesson(text_of(number), "challenge"))
+@pytest.mark.parametrize("name", ["any-leader-will-do", "tidy-followers"])
+def test_the_ending_names_the_passenger_instead_of_a_property(name: str) -> None:
+    run = finished(read_lesson(text_of(name), "challenge"))
     story = story_against_raft(run.session, win_to_repeat(run, 0))
     assert story.endings[0].text == "A server deletes Bob's confirmed booking."
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", [22, 23])
-def test_deliver_now_finishes_each_task_that_release_finishes(number: int) -> None:
-    run = finished(read_lesson(text_of(number).replace("\nrelease ", "\ndeliver "), "hunt"))
+@pytest.mark.parametrize("name", ["late-copies", "unchecked-entries"])
+def test_deliver_now_finishes_each_task_that_release_finishes(name: str) -> None:
+    run = finished(read_lesson(text_of(name).replace("\nrelease ", "\ndeliver "), "hunt"))
     assert run.is_finished

@@ -4,7 +4,7 @@
 stops. When the lesson advances, ``LessonPanel`` lets its page create new widgets for the blocks that the
 student may see. The page then sizes them for the room, which is the height left free. If it must still scroll,
 the open task stays in view. Clicks go to ``ui.teaching.lessons.control``, which changes the lesson again.
-In the example, a student has crashed S1 in the second step of ``lessons/01-why-agree.md``::
+In the example, a student has crashed S1 in the second step of ``lessons/course/01-why-agree.md``::
 
     The disk fails                                      the title of the step
     ▸  Earlier (2)                                      opens two folded lines

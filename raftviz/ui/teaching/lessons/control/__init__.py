@@ -2,7 +2,7 @@
 
 ``teaching.lessons.running`` runs a lesson without Qt, and introduces steps, tasks and passages. This package
 connects its ``LessonRun`` to the window. Other features ask the ``LessonController``, often named ``lessons``.
-In ``lessons/01-why-agree.md``, a student clicks *Next*, and ``lessons.steps.next()`` begins "The disk fails".
+In ``lessons/course/01-why-agree.md``, a student clicks *Next*, and ``lessons.steps.next()`` begins "The disk fails".
 The student then crashes S1. ``SessionFollower`` passes this event to ``lessons.run``, which opens the next
 task. After either change, ``lessons.active.update()`` stores the progress and updates the window, where
 ``ui.teaching.lessons.column`` shows the step.

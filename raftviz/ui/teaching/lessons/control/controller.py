@@ -146,7 +146,9 @@ class LessonController(QObject):
     def is_in_course(self) -> bool:
         """Whether the open lesson comes with raftviz, and is no homework."""
         return (
-            self.path is not None and self.path.parent == lesson_path() and not self.homework_item
+            self.path is not None
+            and self.path.is_relative_to(lesson_path())
+            and not self.homework_item
         )
 
     @property

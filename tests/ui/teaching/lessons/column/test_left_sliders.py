@@ -36,7 +36,7 @@ def leave_and_return(person):
 
 
 def test_each_step_with_sliders_returns_as_it_was_left(qtbot):
-    paths = [path for path in shipped_folder().glob("*.md") if ".plan" not in path.suffixes]
+    paths = [path for path in shipped_folder().rglob("*.md") if ".plan" not in path.suffixes]
     states = {}
     with open_window(qtbot, Session.of_settings(Settings())) as person:
         lessons = person.window.lessons
