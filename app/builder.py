@@ -99,6 +99,7 @@ def _analyze(work: Path) -> Analysis:
                 (str(PROJECT / name), f"raftviz/_data/{name}")
                 for name in ("assets", "docs", "lessons")
             ),
+            *contents.package_data(),
             (str(metadata), "raftviz.dist-info"),
         ],
         # The panel Rules and the exercises show source code.

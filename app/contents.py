@@ -63,6 +63,13 @@ def hidden_modules() -> list[str]:
     return names
 
 
+def package_data() -> Iterator[tuple[str, str]]:
+    """Yield each file in the package that isn't Python, such as JavaScript, and its folder in the app."""
+    for file in sorted((PROJECT / "raftviz").rglob("*")):
+        if file.is_file() and file.suffix not in (".py", ".pyc"):
+            yield str(file), str(file.parent.relative_to(PROJECT))
+
+
 def standard_modules() -> list[str]:
     """Return the modules of the standard library that exist on this system and belong in the app."""
     names = sys.stdlib_module_names.difference(OMITTED_STANDARD_MODULES)

@@ -16,6 +16,8 @@ from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 from hypothesis.internal.entropy import deterministic_PRNG
 
+from raftviz.compat import ARCHIVE
+
 # Do not show the windows of tests on the screen.
 os.environ["QT_QPA_PLATFORM"] = "offscreen"
 
@@ -24,7 +26,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
-from raftviz.resources import DATA_VARIABLE, asset_path
+from raftviz.resources import DATA_VARIABLE
 from raftviz.system import process_context
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.system.platforms.letter_case import use_english_letter_case
@@ -162,7 +164,7 @@ def shipped() -> Iterator[None]:
 @pytest.fixture(scope="session")
 def first_edition_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("first-edition")
-    shutil.unpack_archive(asset_path("progress", "first-edition.zip"), folder)
+    shutil.unpack_archive(ARCHIVE / "first-edition.zip", folder)
     return folder
 
 

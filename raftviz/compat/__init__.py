@@ -3,7 +3,7 @@
 These files store a name, a number or a seed instead of their content, so what this package returns for them must
 never change. An *edition* is the set of lessons or questions that one release had.
 
-- ``archived_lessons`` reads the editions of lessons from ``assets/progress``. New files contain their lessons, so
+- ``archived_lessons`` reads the editions of lessons from ``compat/archive``. New files contain their lessons, so
   no more archives are needed.
 - ``plans`` finds the archived lesson for a slide or a homework item that only has a link.
 - ``old_tests`` and ``rounds`` repeat the questions of ``test:personal``, ``test:personal-2`` and
@@ -17,3 +17,8 @@ never change. An *edition* is the set of lessons or questions that one release h
 Two tables grow by one row whenever you reword something that lessons can quote: ``former_words`` for labels and
 buttons, which ``quotes`` applies to a pointer, and ``panels`` for the titles of panels.
 """
+
+from pathlib import Path
+
+ARCHIVE = Path(__file__).with_name("archive")
+"""The folder with the lessons and tables of earlier releases. Its files never change."""

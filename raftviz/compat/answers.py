@@ -1,6 +1,6 @@
 """Find the question of an answer that progress before version 13 has stored without its details.
 
-For each archived edition of a lesson, ``assets/progress/questions.json`` has a row with the name of the archive,
+For each archived edition of a lesson, ``compat/archive/questions.json`` has a row with the name of the archive,
 the hash, and the text and the beliefs of each question. The oldest edition comes first. The file never changes.
 """
 
@@ -8,7 +8,7 @@ import json
 from functools import cache
 from typing import Any
 
-from raftviz.resources import asset_path
+from raftviz.compat import ARCHIVE
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.asked_question import AskedQuestion
 
@@ -27,4 +27,4 @@ def archived_question(lesson: LessonIds, id_: str, edition: str) -> tuple[str, A
 
 @cache
 def _editions() -> dict[str, list[Any]]:
-    return dict(json.loads(asset_path("progress", "questions.json").read_bytes()))
+    return dict(json.loads((ARCHIVE / "questions.json").read_bytes()))

@@ -1,12 +1,12 @@
 """The lessons of earlier releases, whose files store the name of a lesson instead of its text.
 
-The archives are in ``assets/progress``. They never change, and there won't be any more.
+The archives are in ``compat/archive``. They never change, and there won't be any more.
 """
 
 from functools import cache, lru_cache
 from pathlib import Path
 
-from raftviz.resources import asset_path
+from raftviz.compat import ARCHIVE
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, name_of
@@ -85,6 +85,6 @@ def _files(folder: str, edition: str) -> dict[str, str]:
     """Return the texts in a folder of an archived edition, by the names of their files."""
     import zipfile  # noqa: PLC0415 - slow to import
 
-    with zipfile.ZipFile(asset_path("progress", f"{edition}-edition.zip")) as archive:
+    with zipfile.ZipFile(ARCHIVE / f"{edition}-edition.zip") as archive:
         files = zipfile.Path(archive, f"{folder}/").iterdir()
         return {file.name: file.read_text(encoding="utf-8") for file in files}

@@ -4,13 +4,13 @@ import json
 from contextlib import suppress
 from functools import cache
 
+from raftviz.compat import ARCHIVE
 from raftviz.core.reason_words.table import say_about
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.disks.disk_image import encode_disk
 from raftviz.raft.addresses import Naming
 from raftviz.raft.reasons import Explanation, Reason, SentenceForm
 from raftviz.raft.server import Persistent
-from raftviz.resources import asset_path
 
 
 def reason_id_of(
@@ -37,7 +37,7 @@ def _old_sentences() -> dict[tuple[str, str], list[tuple[Reason, str]]]:
     """
     found: dict[tuple[str, str], list[tuple[Reason, str]]] = {}
     reasons = {reason.id: reason for reason in ALL_REASONS}
-    old = json.loads(asset_path("traces", "old-reasons.json").read_text(encoding="utf-8"))
+    old = json.loads((ARCHIVE / "old-reasons.json").read_text(encoding="utf-8"))
     for reason_id, stored in old.items():
         known = found.setdefault((stored["rule"], stored["section"]), [])
         known += [(reasons[reason_id], sentence) for sentence in stored["sentences"]]
@@ -55,7 +55,7 @@ def form_of(because: Explanation, sentence: str) -> SentenceForm | None:
 
 @cache
 def _old_forms() -> dict[str, dict[SentenceForm, str]]:
-    return dict(json.loads(asset_path("traces", "old-forms.json").read_text(encoding="utf-8")))
+    return dict(json.loads((ARCHIVE / "old-forms.json").read_text(encoding="utf-8")))
 
 
 def faults_in(image: bytes, durable: Persistent) -> tuple[bytes, tuple[int, ...]]:

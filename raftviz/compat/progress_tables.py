@@ -12,8 +12,8 @@ from collections.abc import Callable, Iterator, Mapping
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
+from raftviz.compat import ARCHIVE
 from raftviz.compat.archived_lessons import ARCHIVED, archived_ids
-from raftviz.resources import asset_path
 from raftviz.teaching.lessons.model.ids import LessonIds
 
 if TYPE_CHECKING:
@@ -109,7 +109,7 @@ def _mark_finished_lessons(base: "sqlite3.Connection", version: int) -> None:
     done: dict[str, dict[str, set[str]]] = {}
     for student, lesson, id_ in base.execute("SELECT student, lesson, id FROM step"):
         done.setdefault(student, {}).setdefault(lesson, set()).add(id_)
-    text = asset_path("progress", "finished-lessons.json").read_text(encoding="utf-8")
+    text = (ARCHIVE / "finished-lessons.json").read_text(encoding="utf-8")
     for (last_version, names, steps, *passed), student in product(json.loads(text), done):
         ids = {id_ for name in names for id_ in done[student].get(name, ())}
         if version <= last_version and all(ids.intersection(step.split()) for step in steps):
@@ -168,7 +168,7 @@ def _lessons_of_version_2() -> Iterator[LessonIds]:
     These ids are in the file ``version-2.json``. Each lesson has one row for each step: the id of
     the step, or null if the step no longer exists, and the ids of the step's questions.
     """
-    text = asset_path("progress", "version-2.json").read_text(encoding="utf-8")
+    text = (ARCHIVE / "version-2.json").read_text(encoding="utf-8")
     for name, steps in json.loads(text).items():
         questions = {id_: (at, 0) for at, (_, *asked) in enumerate(steps) for id_ in asked}
         yield LessonIds(name, (), tuple(step or "" for step, *_ in steps), questions)

@@ -3,7 +3,6 @@
 import json
 from collections.abc import Callable
 from functools import cache
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -15,6 +14,7 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import PageItem, hand_in_data
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import Submission, read_submission, submission_bytes
+from raftviz.ui.teaching.share.page_html import WEB_FILES
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.teaching.homework.graded_class import assignment
 from tests.teaching.homework.page_items import page_items
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.long
 
 # ruff: noqa: F811 - the arguments of tests name the imported fixtures
 
-SCRIPT = Path(__file__).parents[2] / "assets" / "page" / "hand_in.js"
+SCRIPT = WEB_FILES / "hand_in.js"
 
 TEXT = f"""{as_page(QUESTION).replace("Week 1", "Übung 1")}
 - 6 points: [Crash](lesson:a-leader-falls)

@@ -10,7 +10,8 @@ import shutil
 import attrs
 import pytest
 
-from raftviz.resources import DATA_VARIABLE, asset_path
+from raftviz.compat import ARCHIVE
+from raftviz.resources import DATA_VARIABLE
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.homework.assignment import read_assignment
@@ -43,7 +44,7 @@ title: A
 def course(shipped, tmp_path, monkeypatch):
     folder = shutil.copytree(shipped_folder(), tmp_path / "lessons")
     shutil.unpack_archive(
-        asset_path("progress", "fourteenth-edition.zip"),
+        ARCHIVE / "fourteenth-edition.zip",
         tmp_path / "released",
     )
     shutil.copy(tmp_path / "released" / "lessons" / "04-split-votes.md", folder / "course")

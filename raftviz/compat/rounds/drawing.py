@@ -5,10 +5,10 @@ from contextlib import suppress
 from functools import cache
 from random import Random
 
+from raftviz.compat import ARCHIVE
 from raftviz.compat.rounds.recipes import FROZEN_RECIPES
 from raftviz.compat.rounds.round_builder import HALF_WAY_US, TIMING, RoundBuilder
 from raftviz.core.sim.decisions.decision import CASES
-from raftviz.resources import asset_path
 from raftviz.teaching.rounds.situation import Recipe, Round, RoundSituation, UnfitError
 
 _SERVERS, _MOST_DRAWS, _DIFFERENT_ROUNDS = 5, 200, 8
@@ -31,7 +31,7 @@ def round_of_test(edition: int, topic: str, draw: int) -> Round:
 @cache
 def _whiteboard_recipes(edition: int, topic: str) -> tuple[Recipe, ...]:
     """Return the recipes of a topic in the tests of the editions 3 to 5."""
-    tables = json.loads(asset_path("progress", "round-recipes.json").read_bytes())
+    tables = json.loads((ARCHIVE / "round-recipes.json").read_bytes())
     rows = tables[str(edition)][topic]
     return tuple(Recipe(decision, CASES[case], *rest) for decision, case, *rest in rows)
 

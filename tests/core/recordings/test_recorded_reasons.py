@@ -6,11 +6,11 @@ from string import Formatter
 
 import pytest
 
+from raftviz.compat import ARCHIVE
 from raftviz.core.reason_words.table import reason_sentence, say_about, words_for
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.raft.reasons import REFUSE_VOTE_LOG_BEHIND, Explanation
-from raftviz.resources import asset_path
 from tests.core.recordings.recording_builder import read_bytes
 
 IDS = [
@@ -148,7 +148,7 @@ IDS = [
 FIRST_VERSION = Path(__file__).parents[2] / "files" / "version-1" / "reasons.jsonl"
 """Each reason as the first version wrote it."""
 
-OLD = json.loads(asset_path("traces", "old-reasons.json").read_text(encoding="utf-8"))
+OLD = json.loads((ARCHIVE / "old-reasons.json").read_text(encoding="utf-8"))
 
 TEXTS = {
     "command": "x=1",

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from raftviz.extras.check.go_lab import built_lab, source_files, toolchain
+from raftviz.extras.check.go_lab.build import GO_FILES
 from raftviz.extras.check.go_lab.imports import with_imports
 from raftviz.extras.check.go_lab.lab_program import run_cluster
 from raftviz.extras.check.program import Ability, CheckCancelledError, ProgramError, Trouble
-from raftviz.resources import asset_path
 from tests.extras.check.go_labs import GO_RAFT, SWITCH, copy_lab, edit, require_go
 
 
@@ -130,7 +130,7 @@ def test_a_replacement_has_all_names_in_the_lists_of_go(package):
     go = toolchain.find_go(threading.Event())
     _, [root] = toolchain.run_go([go, "env", "GOROOT"], None, threading.Event())
     listed = "".join(file.read_text("utf-8") for file in Path(root, "api").glob("go1*.txt"))
-    own = "".join(file.read_text("utf-8") for file in asset_path("go-driver", package).glob("*.go"))
+    own = "".join(file.read_text("utf-8") for file in (GO_FILES / package).glob("*.go"))
     names = set(re.findall(rf"(?m)^pkg {package}, (?:const|var|func|type) (\w+)", listed))
     methods = set(re.findall(rf"(?m)^pkg {package}, method \(\*(\w*Mutex)\) (\w+)", listed))
     assert names

@@ -11,6 +11,7 @@ import attrs
 import pytest
 
 from raftviz import resources
+from raftviz.compat import ARCHIVE
 from raftviz.compat.archived_lessons import first_edition
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
@@ -88,7 +89,7 @@ class TestOldFiles:
         ] * 2
 
     def test_the_first_editions_never_change(self):
-        data = resources.asset_path("progress", "first-edition.zip").read_bytes()
+        data = (ARCHIVE / "first-edition.zip").read_bytes()
         assert sha256(data).hexdigest()[:16] == "6a65543069772bd0"
 
     def test_the_hash_of_an_edition_never_changes(self):

@@ -19,7 +19,9 @@ from raftviz.extras.check.go_lab.layout import (
 )
 from raftviz.extras.check.go_lab.toolchain import find_go, run_go
 from raftviz.extras.check.program import ProgramError, Trouble
-from raftviz.resources import asset_path
+
+GO_FILES = Path(__file__).with_name("go")
+"""The folder with the driver, and with the Go packages that replace those of a lab."""
 
 _PORCUPINE = "github.com/anishathalye/porcupine"
 _TESTER_FILES = frozenset({"config.go", "proxy.go", "server.go", "test.go"})
@@ -117,7 +119,7 @@ def _module_options(layout: LabLayout, recipe: _Recipe, scratch: Path) -> list[s
     elif layout.module and (sums := layout.module / "go.sum").is_file():
         (scratch / "go.sum").write_text(read_source(sums), "utf-8")
     if not re.search(rf"{re.escape(_PORCUPINE)}.*=>", text):
-        stand_in = json.dumps(str(asset_path("go-driver", "porcupine")), ensure_ascii=False)
+        stand_in = json.dumps(str(GO_FILES / "porcupine"), ensure_ascii=False)
         text += f"\nreplace {_PORCUPINE} => {stand_in}\n"
     if f"{_PORCUPINE} v" not in text:
         text += f"require {_PORCUPINE} v1.0.0\n"
@@ -167,7 +169,6 @@ def _changed_files(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]
 
 def _overlay(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
     """Return the texts of the added and the replaced files. A hidden file has None."""
-    driver = asset_path("go-driver")
 
     def own(file: Path) -> str:
         return read_source(file).replace('"6.5840/', f'"{layout.root_import}/')
@@ -176,17 +177,17 @@ def _overlay(layout: LabLayout, recipe: _Recipe) -> dict[Path, str | None]:
     if layout.module is None:
         files[layout.root / "go.mod"] = _module_text(layout)
     if not go_files(layout.root / "labgob"):
-        files[layout.root / "labgob" / "raftviz.go"] = own(driver / "hooks" / "labgob.go")
+        files[layout.root / "labgob" / "raftviz.go"] = own(GO_FILES / "hooks" / "labgob.go")
     for package in ("driver", *_REPLACED):
-        for file in go_files(driver / package):
+        for file in go_files(GO_FILES / package):
             files[layout.root / "raftviz" / package / file.name] = own(file)
-    files[layout.root / "labrpc" / "raftviz.go"] = own(driver / "hooks" / "labrpc.go")
-    test = own(driver / "hooks" / "raft_test.go")
+    files[layout.root / "labrpc" / "raftviz.go"] = own(GO_FILES / "hooks" / "labrpc.go")
+    test = own(GO_FILES / "hooks" / "raft_test.go")
     files[layout.package / "raftviz_test.go"] = test.replace(
         "\npackage raft\n", f"\npackage {layout.package_name}\n"
     )
     if (annotator := layout.root / "tester1" / "annotator.go").is_file():
         source = files.get(annotator) or read_source(annotator)
         files[annotator] = source.replace("rpcc.RPCMarshall(", "raftvizDiscard(")
-        files[annotator.with_name("raftviz.go")] = own(driver / "hooks" / "tester.go")
+        files[annotator.with_name("raftviz.go")] = own(GO_FILES / "hooks" / "tester.go")
     return files

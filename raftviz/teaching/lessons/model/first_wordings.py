@@ -1,7 +1,7 @@
 """The first wordings of the questions and answers whose words come from code.
 
 Students' work is stored under these words, so the code can reword what they read. You can add a text to
-``assets/progress/first-wordings.json``, but never change one.
+``assets/first-wordings.json``, but never change one.
 """
 
 import json
@@ -20,4 +20,4 @@ def first_wording(table: Table, key: str, todays: str) -> str:
 
 @cache
 def _tables() -> dict[str, dict[str, str]]:
-    return dict(json.loads(asset_path("progress", "first-wordings.json").read_bytes()))
+    return dict(json.loads(asset_path("first-wordings.json").read_bytes()))

@@ -17,7 +17,7 @@ an election. This term is 0 after 0 events, and 1 after 4 events:
 (13, [0, 0, 4, 1])
 
 Page
-    One HTML file that plays a run in a browser. It contains no Raft: its script, ``assets/page/page.js``,
+    One HTML file that plays a run in a browser. It contains no Raft: its script, ``ui/teaching/share/web/page.js``,
     only paints what raftviz has listed. In the modules for pictures and PDF files, it is a painted page.
 Stretch
     The part of a branch that is shared, here 13 events.

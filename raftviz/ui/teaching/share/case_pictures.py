@@ -1,4 +1,4 @@
-"""Prepares a case for ``assets/page/case.js``: its positions, its verdicts, and the same moves under Raft."""
+"""Prepares a case for ``ui/teaching/share/web/case.js``: its positions, its verdicts, and the same moves under Raft."""
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment

@@ -1,4 +1,4 @@
-"""Prepares a ``{fix}`` for ``assets/page/fix.js``: the picture of the attack, and the stories of each rule."""
+"""Prepares a ``{fix}`` for ``ui/teaching/share/web/fix.js``: the picture of the attack, and the stories of each rule."""
 
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.model.fixes import Fix

@@ -1,4 +1,4 @@
-"""Stores the motions of the stage for a shared page, which plays them with ``assets/page/motion.js``."""
+"""Stores the motions of the stage for a shared page, which plays them with ``ui/teaching/share/web/motion.js``."""
 
 from collections.abc import Hashable, Iterable
 

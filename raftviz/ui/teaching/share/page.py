@@ -1,7 +1,7 @@
 """Writes a shared page: one HTML file that plays a run in a browser, without a network.
 
 The page contains no Raft. raftviz lists which symbols are where after each event, and the script in
-``assets/page`` only paints them and moves them between two events.
+``ui/teaching/share/web`` only paints them and moves them between two events.
 """
 
 from collections.abc import Generator, Iterator, Mapping, Sequence

@@ -1,9 +1,10 @@
-"""Joins the files of ``assets/page`` and the data of a page into one HTML file."""
+"""Joins the files of ``ui/teaching/share/web`` and the data of a page into one HTML file."""
 
 import base64
 import hashlib
 from collections.abc import Mapping
 from html import escape
+from pathlib import Path
 from string import Template
 from urllib.parse import unquote
 
@@ -12,8 +13,10 @@ from markdown_it.tree import SyntaxTreeNode
 from raftviz.core.reference.glossary import entry_of, plain_meaning
 from raftviz.core.reference.rule_links import linked_rule
 from raftviz.files import page_file
-from raftviz.resources import asset_path
 from raftviz.teaching.lessons.markup.markdown import markdown
+
+WEB_FILES = Path(__file__).with_name("web")
+"""The folder with the HTML, CSS, and JavaScript of all pages."""
 
 
 def text_tree(text: str, pictures: Mapping[str, str]) -> object:
@@ -84,4 +87,4 @@ def _policy_hash(script: str) -> str:
 
 
 def _asset(name: str) -> str:
-    return asset_path("page", name).read_text(encoding="utf-8")
+    return (WEB_FILES / name).read_text(encoding="utf-8")

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.compat import ARCHIVE
 from raftviz.compat.answers import archived_question
 from raftviz.compat.archived_lessons import ARCHIVED, archived_text
-from raftviz.resources import asset_path
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
@@ -66,7 +66,7 @@ def items(store: ProgressStore) -> list[CourseItem]:
 @pytest.mark.slow
 def test_each_earlier_id_of_a_step_leads_to_a_step() -> None:
     """If a step is gone, add its id to the heading of another step."""
-    version_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
+    version_2 = json.loads((ARCHIVE / "version-2.json").read_text(encoding="utf-8"))
     links = {f"{name}#{step}" for name, rows in version_2.items() for step, *_ in rows if step}
     for name, edition in product(TODAY, ARCHIVED):
         if text := archived_text(edition, name):

@@ -55,7 +55,7 @@ def test_each_first_wording_leads_to_its_own_answer(monkeypatch, decision):
     monkeypatch.setitem(NO_AND_YES, decision, ("no", "yes"))
     for table in ("no", "yes"):
         first = first_wording(table, decision, "")
-        assert first, f"add the answer to “{table}” in assets/progress/first-wordings.json"
+        assert first, f"add the answer to “{table}” in assets/first-wordings.json"
         assert todays_decision(first.format(sender=2, term=3, answer=4)) == table
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.resources import asset_path
+from raftviz.compat import ARCHIVE
 from raftviz.teaching.lessons.library.catalog import all_lessons
 from raftviz.teaching.lessons.model.evidence import Forfeit
 from raftviz.teaching.lessons.model.final_test_numbers import ids_of_test
@@ -23,7 +23,7 @@ TERMS = LessonIds("terms", (), ("one", "two", "three"), {"first": (0, 12), "seco
 VOTES = LessonIds("votes", (), ("one", "two"))
 
 LESSONS = [found.lesson.ids for found in shipped_lessons() if found.lesson is not None]
-VERSION_2 = json.loads(asset_path("progress", "version-2.json").read_text(encoding="utf-8"))
+VERSION_2 = json.loads((ARCHIVE / "version-2.json").read_text(encoding="utf-8"))
 LESSONS_OF_VERSION_2 = [
     lesson
     for lesson in LESSONS

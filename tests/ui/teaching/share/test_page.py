@@ -28,6 +28,7 @@ from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.stage.ring import glyphs
 from raftviz.ui.teaching.share import saving
 from raftviz.ui.teaching.share.dialog import ExportDialog
+from raftviz.ui.teaching.share.page_html import WEB_FILES
 from tests.ui.base.files.file_dialogs import choose_file
 from tests.ui.teaching.share.animations import durations_ms, export
 from tests.ui.teaching.share.pages import (
@@ -154,14 +155,14 @@ class TestContents:
         monkeypatch.setattr(glyphs, "server", lambda *_: [label])
         assert "new symbol" in everything_in(write_page(out, whole(crash(), 0, ms(20))))
 
-    @pytest.mark.parametrize("name", sorted(path.name for path in asset_path("page").glob("*.*s")))
+    @pytest.mark.parametrize("name", sorted(path.name for path in WEB_FILES.glob("*.*s")))
     def test_the_script_and_the_styles_are_the_same_in_each_encoding(self, name):
-        assert asset_path("page", name).read_bytes().isascii()
+        assert (WEB_FILES / name).read_bytes().isascii()
 
     def test_the_page_that_the_readme_names_has_the_current_script(self):
         page = asset_path("lost-entry.html")
         features = "motion", "passages", "picture_stage", "wrong_decision", "case", "fix"
-        parts = (asset_path("page", f"{name}.js") for name in ("common", *features, "page"))
+        parts = (WEB_FILES / f"{name}.js" for name in ("common", *features, "page"))
         script = "".join(part.read_text(encoding="utf-8") for part in parts)
         assert script in page.read_text(encoding="utf-8")
         assert reopened(page).compared is not None
