@@ -20,7 +20,7 @@ from raftviz.resources import DATA_VARIABLE
 from raftviz.teaching.lessons.library.catalog import LessonFile, read_listed_file
 from raftviz.teaching.lessons.parsing.outline import shipped_files
 
-SAMPLES = Path(__file__).parent / "files" / "sample-course"
+SAMPLES = Path(__file__).parent / "data" / "sample-course"
 
 _CLONE = Path(__file__).resolve().parent.parent
 

@@ -9,9 +9,9 @@ from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from tests.browsers.homework_tablet import Tablet
-from tests.files import stored_meaning
-from tests.files.reworded_texts import reworded_plan
-from tests.files.stored_editions import stored, unpacked
+from tests.compat import stored_meaning
+from tests.compat.reworded_texts import reworded_plan
+from tests.compat.stored_editions import stored, unpacked
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

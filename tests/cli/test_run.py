@@ -309,7 +309,7 @@ def test_a_trace_file_that_cannot_be_written_is_reported(place: str) -> None:
 
 # Saved sessions
 
-SAVED = "tests/files/version-1/one-acknowledgement.raft"
+SAVED = "tests/data/version-1/one-acknowledgement.raft"
 
 
 def test_a_saved_session_can_be_replayed(clone: Path) -> None:

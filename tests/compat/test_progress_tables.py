@@ -22,7 +22,7 @@ from tests.teaching.lessons.progress.read_only import open_read_only
 
 pytestmark = pytest.mark.slow
 
-FILES = Path(__file__).parents[1] / "files"
+FILES = Path(__file__).parents[1] / "data"
 ARCHIVES = sorted(
     path.relative_to(FILES).as_posix()
     for name in ("progress-5", "work", "homework")

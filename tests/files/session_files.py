@@ -6,7 +6,7 @@ from raftviz.core.session.session import Session
 from raftviz.files.backups import SessionBackup
 from raftviz.files.session_writer import SessionWriter, outline_of
 
-FILES = Path(__file__).resolve().parent.parent / "files"
+FILES = Path(__file__).resolve().parent.parent / "data"
 
 
 def abandon(folder: Path, text: str, origin: Path | None = None) -> None:

@@ -150,7 +150,7 @@ class RandomUser:
             *ROOT.glob("assets/scenarios/*.raft"),
             *ROOT.glob("assets/traces/*.jsonl"),
             *ROOT.glob("lessons/*/*.md"),
-            *ROOT.glob("tests/files/*/*.raft"),
+            *ROOT.glob("tests/data/*/*.raft"),
         ]
         damaged = []
         for path in sorted(shipped)[::5]:

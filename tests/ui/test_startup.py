@@ -23,7 +23,7 @@ from raftviz.ui.shell.main_window import MainWindow
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.files.session_files import abandon
 
-FILE = "tests/files/version-1/one-acknowledgement.raft"
+FILE = "tests/data/version-1/one-acknowledgement.raft"
 
 See = Callable[[MainWindow], object]
 

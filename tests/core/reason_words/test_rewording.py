@@ -19,7 +19,7 @@ from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from tests.core.reason_words.told_runs import RUNS, play, texts_of
 
-HOMEWORK = Path(__file__).parents[2] / "files" / "homework-4"
+HOMEWORK = Path(__file__).parents[2] / "data" / "homework-4"
 
 NEW_WORDS = {
     why.REFUSE_VOTE_ALREADY_VOTED: {

@@ -145,7 +145,7 @@ IDS = [
 ]
 """The ids of all reasons, in the order of the lines of ``FIRST_VERSION``. Add new ids at the end."""
 
-FIRST_VERSION = Path(__file__).parents[2] / "files" / "version-1" / "reasons.jsonl"
+FIRST_VERSION = Path(__file__).parents[2] / "data" / "version-1" / "reasons.jsonl"
 """Each reason as the first version wrote it."""
 
 OLD = json.loads((ARCHIVE / "old-reasons.json").read_text(encoding="utf-8"))

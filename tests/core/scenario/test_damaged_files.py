@@ -14,7 +14,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
 from tests.core.sim.worlds import HEAD, played
 
-FILES = sorted((Path(__file__).resolve().parents[2] / "files").glob("version-*/*.raft"))
+FILES = sorted((Path(__file__).resolve().parents[2] / "data").glob("version-*/*.raft"))
 
 TEXTS = [path.read_text(encoding="utf-8") for path in FILES]
 

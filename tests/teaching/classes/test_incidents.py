@@ -190,7 +190,7 @@ def test_on_live_slides_a_story_adds_only_what_its_title_names(plan: str) -> Non
 
 
 def test_a_slide_that_an_earlier_release_kept_from_typed_events_opens() -> None:
-    path = Path(__file__).parents[2] / "files" / "kept-typed-events.plan.md"
+    path = Path(__file__).parents[2] / "data" / "kept-typed-events.plan.md"
     (slide,) = read_plan(path.read_bytes()).slides
     prepared = result_of(preparing(slide, path.parent, ()))
     prepared.restore(prepared.stops[-1])

@@ -44,7 +44,7 @@ def file_without_version() -> Submission:
     """Written with cb035b32: correct answers to ``WITHOUT_ID + OTHER``."""
     return read_submission(
         (
-            Path(__file__).parents[2] / "files" / "before-a-typo-was-corrected.raftviz-homework"
+            Path(__file__).parents[2] / "data" / "before-a-typo-was-corrected.raftviz-homework"
         ).read_bytes()
     )
 

@@ -146,7 +146,7 @@ def test_similar_spelling_counts_only_after_a_confirmation(new):
 
 
 def test_a_correction_of_an_earlier_release_keeps_its_points():
-    text = (Path(__file__).parents[2] / "files" / "corrected-assignment.plan.md").read_text("utf-8")
+    text = (Path(__file__).parents[2] / "data" / "corrected-assignment.plan.md").read_text("utf-8")
     assert after_editing(QUESTION, text, answered(QUESTION, 0)) == [2]
 
 

@@ -29,7 +29,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
 from tests.teaching.lessons.progress.student import Student
 
-OLD_FILES = Path(__file__).parents[2] / "files" / "homework-1"
+OLD_FILES = Path(__file__).parents[2] / "data" / "homework-1"
 """Written with cb035b32: all lessons and challenges, done perfectly, with detours, half, and with progress 4."""
 
 POINTS = json.loads((OLD_FILES / "points.json").read_text(encoding="utf-8"))

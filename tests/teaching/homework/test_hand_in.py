@@ -211,7 +211,7 @@ class TestEarlierVersions:
 
     @pytest.mark.slow
     def test_a_student_of_version_2_keeps_all_progress_with_an_id(self, tmp_path: Path) -> None:
-        old = Path(__file__).parents[2] / "files" / "progress" / "version-2.sqlite"
+        old = Path(__file__).parents[2] / "data" / "progress" / "version-2.sqlite"
         store = ProgressStore(Path(shutil.copy(old, tmp_path)), "Ada")
         lessons = [summary.ids for summary in shipped_summaries()]
         before = store.as_csv(lessons)

@@ -15,7 +15,7 @@ from raftviz.teaching.homework.submission import Submission
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.files.stored_meaning import browser_keys
+from tests.compat.stored_meaning import browser_keys
 from tests.teaching.homework.graded_class import assignment
 from tests.teaching.homework.page_items import page_items
 

@@ -23,7 +23,7 @@ from tests.teaching.lessons.sample_lessons import lesson
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parents[2] / "files"
+FILES = Path(__file__).parents[2] / "data"
 
 FIRST = FILES / "homework-1" / "progress-5.zip"
 """Written with cb035b32."""

@@ -11,7 +11,7 @@ from tests.teaching.lessons.running.wanderer import follow_way, forecast_of, mak
 
 pytestmark = pytest.mark.slow
 
-LESSONS = Path(__file__).parents[2] / "files" / "near-misses"
+LESSONS = Path(__file__).parents[2] / "data" / "near-misses"
 
 THREE_WRITES = ["request a=1 to S1", 90, "request b=2 to S1", 90, "request c=3 to S1"]
 

@@ -13,7 +13,7 @@ import pytest
 from raftviz.tools.experiments.studies import shipped_studies, shipped_study
 from raftviz.tools.experiments.sweep import run_study
 
-PINNED = Path(__file__).parents[2] / "files" / "ready-stories.json"
+PINNED = Path(__file__).parents[2] / "data" / "ready-stories.json"
 
 
 def facts(name: str) -> dict[str, object]:

@@ -149,7 +149,7 @@ FORMER_LAYOUTS = {
 
 
 def former_layout(clone: Path, name: str) -> bytes:
-    return (clone / f"tests/files/layouts/{name}.bin").read_bytes()
+    return (clone / f"tests/data/layouts/{name}.bin").read_bytes()
 
 
 @pytest.mark.parametrize("name", FORMER_LAYOUTS)

@@ -12,7 +12,7 @@ import pytest
 
 pytestmark = pytest.mark.posix("sends signals")
 
-FILE = "tests/files/version-1/one-acknowledgement.raft"
+FILE = "tests/data/version-1/one-acknowledgement.raft"
 
 PROGRAM = """
 import signal, sys

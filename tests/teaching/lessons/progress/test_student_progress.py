@@ -39,7 +39,7 @@ def path(tmp_path: Path) -> Path:
 @pytest.fixture
 def old(clone: Path, tmp_path: Path) -> Path:
     """Return a copy of an old progress file, which stores positions instead of ids."""
-    return Path(shutil.copy(clone / "tests/files/progress/version-2.sqlite", tmp_path))
+    return Path(shutil.copy(clone / "tests/data/progress/version-2.sqlite", tmp_path))
 
 
 def test_a_new_student_has_no_progress(path: Path) -> None:

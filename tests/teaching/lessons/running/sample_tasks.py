@@ -68,4 +68,4 @@ crash S1
 """
 
 
-PATH = Path(__file__).parents[3] / "files" / "whiteboard-lesson.md"
+PATH = Path(__file__).parents[3] / "data" / "whiteboard-lesson.md"

@@ -11,7 +11,7 @@ from tests.teaching.lessons.running.random_student import RandomStudent
 
 pytestmark = pytest.mark.slow
 
-FRAGILE = Path(__file__).parents[3] / "files" / "lesson-with-a-fragile-step.md"
+FRAGILE = Path(__file__).parents[3] / "data" / "lesson-with-a-fragile-step.md"
 """The question of step 4 does not fit some ways to win the game of step 3."""
 
 

@@ -458,7 +458,7 @@ class TestOpening:
         assert "pipe.raft" in person.status
 
     def test_what_goes_another_way_now_is_said(self, person: Person, clone: Path) -> None:
-        path = clone / "tests" / "files" / "version-1" / "one-acknowledgement.raft"
+        path = clone / "tests" / "data" / "version-1" / "one-acknowledgement.raft"
         QGuiApplication.clipboard().setText(
             path.read_text(encoding="utf-8").replace("request x=1", "request x=2 to S3")
         )

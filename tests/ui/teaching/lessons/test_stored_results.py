@@ -75,7 +75,7 @@ def test_a_begun_attempt_waits_for_the_replay(person: Person, qtbot: QtBot) -> N
 def test_each_solution_of_an_earlier_release_plays_with_its_count(
     person: Person, tmp_path: Path, qtbot: QtBot
 ) -> None:
-    shutil.unpack_archive(Path(__file__).parents[3] / "files/homework-9/work.zip", tmp_path)
+    shutil.unpack_archive(Path(__file__).parents[3] / "data/homework-9/work.zip", tmp_path)
     earlier, lessons = ProgressStore(tmp_path / "progress.sqlite", "Dan"), person.window.lessons
     for item in Course(earlier).challenges:
         best = item.progress.best

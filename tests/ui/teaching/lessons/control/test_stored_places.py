@@ -19,7 +19,7 @@ from tests.teaching.lessons.progress.skipped_work import skipped_work
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parents[4] / "files"
+FILES = Path(__file__).parents[4] / "data"
 LESSONS = {found.name: found.lesson.ids for found in shipped_lessons()}
 
 

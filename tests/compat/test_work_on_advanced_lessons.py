@@ -21,15 +21,15 @@ from raftviz.teaching.homework.page_form import hand_in_data
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from tests.compat import stored_meaning
 from tests.course import shipped_lessons
-from tests.files import stored_meaning
 from tests.teaching.homework.page_items import page_items
 from tests.teaching.lessons.progress.skipped_work import keeps_first_step
 from tests.ui.teaching.share.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-6"
+FILES = Path(__file__).parents[1] / "data" / "homework-6"
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Eve"])
 

@@ -31,11 +31,11 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning
+from tests.compat import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-9"
+FILES = Path(__file__).parents[1] / "data" / "homework-9"
 
 REWRITTEN = {
     ("Eve", "election-timeouts"),

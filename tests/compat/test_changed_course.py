@@ -21,8 +21,8 @@ from raftviz.teaching.lessons.authoring.templates import copy_lesson
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file, shipped_folder
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.client_plan import client_plan
-from tests.files import stored_meaning
-from tests.files.stored_editions import stored, unpacked
+from tests.compat import stored_meaning
+from tests.compat.stored_editions import stored, unpacked
 
 pytestmark = pytest.mark.slow
 

@@ -25,11 +25,11 @@ from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning, stored_results
+from tests.compat import stored_meaning, stored_results
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-11"
+FILES = Path(__file__).parents[1] / "data" / "homework-11"
 
 ANSWERED_BY_LESSON = {
     "why-agree": {"who-stores-a-copy": [3, True]},

@@ -10,8 +10,8 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files.stored_editions import unpacked
-from tests.files.stored_meaning import resumed_work
+from tests.compat.stored_editions import unpacked
+from tests.compat.stored_meaning import resumed_work
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

@@ -27,8 +27,8 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning, stored_results
-from tests.files.stored_editions import EDITIONS, stored, unpacked, with_keys
+from tests.compat import stored_meaning, stored_results
+from tests.compat.stored_editions import EDITIONS, stored, unpacked, with_keys
 from tests.teaching.homework.page_items import page_items
 from tests.ui.teaching.share.pages import block_of
 

@@ -27,11 +27,11 @@ from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning
+from tests.compat import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-8"
+FILES = Path(__file__).parents[1] / "data" / "homework-8"
 
 REWRITTEN = {
     "Eve": ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "figure-8"),

@@ -12,7 +12,7 @@ from raftviz.files.session_file import SessionLoader
 from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.classes.slides import preparing
 
-FOLDER = Path(__file__).parent / "version-1"
+FOLDER = Path(__file__).parents[1] / "data" / "version-1"
 SAVED = (FOLDER / "client-in-the-minority.raft").read_text(encoding="utf-8")
 SCENARIO = (
     "raft 1\ncluster 5\ntimeout S1\nuntil leader == S1\nrun 300ms\n"

@@ -27,8 +27,8 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX
-from tests.files import stored_meaning, stored_results
-from tests.files.stored_editions import EDITIONS, stored, unpacked, with_keys
+from tests.compat import stored_meaning, stored_results
+from tests.compat.stored_editions import EDITIONS, stored, unpacked, with_keys
 from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

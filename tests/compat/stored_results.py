@@ -17,7 +17,7 @@ from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.classes.vote_stories import following_answer
-from tests.files.stored_meaning import _position, _with_all_stops
+from tests.compat.stored_meaning import _position, _with_all_stops
 
 
 def report(store: ProgressStore, names: Iterable[str]) -> list[Any]:

@@ -20,11 +20,11 @@ from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.lessons.control.solution_story import story_of_solution
-from tests.files import stored_meaning
+from tests.compat import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-9-challenges"
+FILES = Path(__file__).parents[1] / "data" / "homework-9-challenges"
 STORED = json.loads((FILES / "results.json").read_text(encoding="utf-8"))
 
 

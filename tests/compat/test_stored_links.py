@@ -27,8 +27,8 @@ from raftviz.ui.screenshot import dispose, still_window
 from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
 from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, WindowStudent
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
-from tests.files.stored_editions import stored, unpacked, with_keys
-from tests.files.stored_outlines import outlined_owners
+from tests.compat.stored_editions import stored, unpacked, with_keys
+from tests.compat.stored_outlines import outlined_owners
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

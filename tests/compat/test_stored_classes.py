@@ -18,8 +18,8 @@ from pathlib import Path
 import pytest
 
 from raftviz.teaching.classes.class_plan import Slide, read_plan
-from tests.files import stored_meaning
-from tests.files.stored_editions import stored, unpacked, with_keys
+from tests.compat import stored_meaning
+from tests.compat.stored_editions import stored, unpacked, with_keys
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

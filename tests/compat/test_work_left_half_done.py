@@ -29,13 +29,13 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning
+from tests.compat import stored_meaning
 from tests.teaching.homework.page_items import page_items
 from tests.ui.teaching.share.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parent / "homework-7"
+FILES = Path(__file__).parents[1] / "data" / "homework-7"
 
 REWRITTEN = {
     "Eve": (

@@ -20,9 +20,9 @@ from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import shipped_files
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.files import stored_meaning
-from tests.files.reworded_texts import NEW, reworded, reworded_plan
-from tests.files.stored_editions import stored, unpacked
+from tests.compat import stored_meaning
+from tests.compat.reworded_texts import NEW, reworded, reworded_plan
+from tests.compat.stored_editions import stored, unpacked
 from tests.teaching.homework.page_items import page_items
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

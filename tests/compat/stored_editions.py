@@ -16,7 +16,7 @@ EDITIONS = (12, 13, 14)
 
 
 def _folder(edition: int) -> Path:
-    return Path(__file__).parent / f"homework-{edition}"
+    return Path(__file__).parents[1] / "data" / f"homework-{edition}"
 
 
 @cache
