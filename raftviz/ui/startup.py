@@ -25,9 +25,9 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences, saved_settings
 from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.home.page import HomePage
 from raftviz.ui.qapplication import application, dead_display_sentence, has_screen
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.home.page import HomePage
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session

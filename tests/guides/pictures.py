@@ -15,10 +15,10 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.theme import DARK, LIGHT, Theme
+from raftviz.ui.help.guide_page import picture_file
 from raftviz.ui.qapplication import application
 from raftviz.ui.screenshot import dispose, image_of, still_window
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.help.guide_page import picture_file
 from tests.guides.animation import ANIMATIONS
 from tests.guides.scenes import SCENES, SIZE, wait_until
 from tests.guides.tables import GUIDES

@@ -6,8 +6,8 @@ from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.ui.base.theme.theme import DARK, LIGHT
-from raftviz.ui.teaching.help.guide_page import PICTURE_LINK, picture_file
-from raftviz.ui.teaching.help.guides_panel import guides_by_reader
+from raftviz.ui.help.guide_page import PICTURE_LINK, picture_file
+from raftviz.ui.help.guides_panel import guides_by_reader
 from tests.guides.animation import ANIMATIONS
 from tests.guides.pictures import PICTURES
 from tests.guides.rule_pictures import EXCERPTS, RULE_LINKS, RuleDraft

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.ui.teaching.help.guides_panel import guides_by_reader
+from raftviz.ui.help.guides_panel import guides_by_reader
 
 FIRST_LINES = 15
 

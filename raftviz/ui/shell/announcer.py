@@ -17,9 +17,9 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import MARKING_KEYS
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import with_full_stop
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 LESSON_KEYS = (

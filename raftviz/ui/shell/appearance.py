@@ -5,10 +5,10 @@ from PySide6.QtGui import QGuiApplication
 
 from raftviz.ui.base.preferences import SCALES
 from raftviz.ui.base.theme.theme import PROJECTOR, THEMES, Theme
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.layouts import Layouts
 from raftviz.ui.shell.window_parts import WindowParts, preferred_theme
-from raftviz.ui.teaching.home.controller import HomeController
 
 
 class AppearanceController:

@@ -7,6 +7,7 @@ from raftviz import extras_table
 from raftviz.ui.base.files import commands as file
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand
+from raftviz.ui.home import commands as home
 from raftviz.ui.panels.cluster_settings import commands as cluster_settings
 from raftviz.ui.panels.compare import commands as compare
 from raftviz.ui.panels.history import branch_commands as branches
@@ -24,7 +25,6 @@ from raftviz.ui.teaching.classes import commands as classes
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.decisions import commands as decisions
 from raftviz.ui.teaching.exams import commands as exams
-from raftviz.ui.teaching.home import commands as home
 from raftviz.ui.teaching.homework import commands as homework
 from raftviz.ui.teaching.lessons.menus import commands as lessons
 from raftviz.ui.teaching.lessons.writing import commands as writing

@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QObject, SignalInstance
 from PySide6.QtWidgets import QApplication
 
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.teaching.home.page import HomePage
+from raftviz.ui.home.page import HomePage
 
 MODULES = tuple(
     f"raftviz.ui.{module}"

@@ -117,6 +117,7 @@ class MainWindow(WindowParts):
         from raftviz.ui.base.files.controller import DocumentController
         from raftviz.ui.base.files.recent_menu import RecentMenu
         from raftviz.ui.base.files.session_opener import SessionOpener
+        from raftviz.ui.home.controller import HomeController
         from raftviz.ui.shell.appearance import AppearanceController
         from raftviz.ui.shell.command_table import COMMANDS
         from raftviz.ui.shell.layouts import Layouts
@@ -124,7 +125,6 @@ class MainWindow(WindowParts):
         from raftviz.ui.shell.run_limit import RunLimit
         from raftviz.ui.teaching.classes.commands import restore_draft
         from raftviz.ui.teaching.classes.plans import ClassPlans
-        from raftviz.ui.teaching.home.controller import HomeController
         from raftviz.ui.teaching.homework.controller import HomeworkController
         from raftviz.ui.teaching.lessons.control.controller import LessonController
         from raftviz.ui.teaching.lessons.menus.students import Students

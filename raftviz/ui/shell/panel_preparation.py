@@ -39,7 +39,7 @@ _LESSON_MODULES = (
 """The modules that a lesson needs. They come first, because most users begin with one."""
 
 _MODULES = (
-    "ui.teaching.home.lesson_sheets",
+    "ui.home.lesson_sheets",
     "tools.search.verdict.judge",
     "ui.panels.rules.searches",
     "ui.panels.rules.panel",

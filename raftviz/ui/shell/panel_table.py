@@ -98,9 +98,9 @@ def _selection(context: AppContext) -> View:
 
 def _rules(context: AppContext) -> View:
     from raftviz.core.reference.questions import QUESTIONS_GUIDE
+    from raftviz.ui.help.opening import show_guides
     from raftviz.ui.panels.rules.panel import RulesView
     from raftviz.ui.shell.hidden_answers import why_verdict_waits
-    from raftviz.ui.teaching.help.opening import show_guides
 
     view = RulesView(context, partial(why_verdict_waits, context))
     lessons = context.get(LessonController)
@@ -117,8 +117,8 @@ def _watch(context: AppContext, panel: str, question: "RaftQuestion") -> None:
 
 
 def _guides(context: AppContext) -> View:
+    from raftviz.ui.help.guides_panel import GuidesView
     from raftviz.ui.shell.hidden_answers import is_question_open
-    from raftviz.ui.teaching.help.guides_panel import GuidesView
 
     view = GuidesView(partial(is_question_open, context))
     view.watch_wanted.connect(partial(_watch, context, PanelId.GUIDES))
@@ -126,9 +126,9 @@ def _guides(context: AppContext) -> View:
 
 
 def _summary(context: AppContext) -> View:
+    from raftviz.ui.help.opening import show_guides
+    from raftviz.ui.help.summary_panel import SummaryView
     from raftviz.ui.shell.hidden_answers import is_question_open
-    from raftviz.ui.teaching.help.opening import show_guides
-    from raftviz.ui.teaching.help.summary_panel import SummaryView
 
     view = SummaryView(partial(is_question_open, context))
     view.watch_wanted.connect(partial(_watch, context, PanelId.RAFT_IN_TEN_PICTURES))
@@ -137,7 +137,7 @@ def _summary(context: AppContext) -> View:
 
 
 def _glossary(context: AppContext) -> View:
-    from raftviz.ui.teaching.help.glossary_panel import GlossaryView
+    from raftviz.ui.help.glossary_panel import GlossaryView
 
     view = GlossaryView()
     view.bug_wanted.connect(lambda bug: open_rules(context).describe(bug))
@@ -151,7 +151,7 @@ def _machines(_: AppContext) -> View:
 
 
 def _legend(_: AppContext) -> View:
-    from raftviz.ui.teaching.help.legend_panel import LegendView
+    from raftviz.ui.help.legend_panel import LegendView
 
     return LegendView()
 
@@ -216,7 +216,7 @@ def _lesson(context: AppContext) -> View:
 
 
 def _write_raft(context: AppContext) -> View:
-    from raftviz.ui.teaching.home.controller import HomeController
+    from raftviz.ui.home.controller import HomeController
     from raftviz.ui.teaching.write_raft.panel import LabView
 
     def practice(topic: str) -> None:

@@ -12,6 +12,7 @@ from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.help.opening import show_guides
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.appearance import AppearanceController
 from raftviz.ui.shell.layouts import Layouts
@@ -22,7 +23,6 @@ from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.help.opening import show_guides
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.version import version
 

@@ -153,9 +153,9 @@ class WindowParts(QtWidgets.QMainWindow):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme to the whole window."""
+        from raftviz.ui.home.controller import HomeController
         from raftviz.ui.panels.compare.controller import CompareController
         from raftviz.ui.panels.history.branch_controller import BranchController
-        from raftviz.ui.teaching.home.controller import HomeController
 
         self.apply_style(theme)
         context = self.context

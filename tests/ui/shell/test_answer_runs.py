@@ -7,9 +7,9 @@ from PySide6.QtWidgets import QAbstractButton
 from raftviz.core.reference.questions import SUMMARY_GUIDE, raft_questions
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session.state_cursor import StateCursor
+from raftviz.ui.help.answer_bar import AnswerBar
 from raftviz.ui.panels.history.rows import HistoryRowKind, mark_rows
 from raftviz.ui.shell.palette.answer_runs import watch_answer
-from raftviz.ui.teaching.help.answer_bar import AnswerBar
 from tests.ui.user import quiet_session
 
 pytestmark = pytest.mark.slow

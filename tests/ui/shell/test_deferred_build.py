@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QAbstractButton, QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.ui import startup
+from raftviz.ui.home.page import HomePage
 from raftviz.ui.shell import deferred_build
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.home.page import HomePage
 
 pytestmark = pytest.mark.slow
 

@@ -13,9 +13,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMenu
 
 from raftviz.ui.base.qt.menu_keys import _LETTERS, MENUS
+from raftviz.ui.home.entrances import ENTRANCES, MORE, TEACH
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.home.entrances import ENTRANCES, MORE, TEACH
 from tests.ui.user import Person
 
 MOST_ENTRIES = 45

@@ -14,14 +14,14 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lookup.articles import Article
+from raftviz.ui.help.guide_reader import ANSWERS_WAIT
+from raftviz.ui.help.guides_panel import GuidesView
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.palette import contents, dialog
 from raftviz.ui.shell.palette.dialog import CommandPalette
 from raftviz.ui.shell.palette.ranking import NEAREST_QUESTIONS
-from raftviz.ui.teaching.help.guide_reader import ANSWERS_WAIT
-from raftviz.ui.teaching.help.guides_panel import GuidesView
-from raftviz.ui.teaching.home.controller import HomeController
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.shell.palette_rows import rows
 from tests.ui.teaching.homework.later_assignment import receive

@@ -32,14 +32,14 @@ from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
+from raftviz.ui.help.guides_panel import guides_by_reader
+from raftviz.ui.help.opening import show_guides
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.command_search import SLIDES
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
-from raftviz.ui.teaching.help.guides_panel import guides_by_reader
-from raftviz.ui.teaching.help.opening import show_guides
-from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 

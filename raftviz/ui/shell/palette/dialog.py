@@ -28,12 +28,12 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.base.widgets.safe_html import PageBrowser
+from raftviz.ui.help.opening import show_guides
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.shell.command_search import find_commands, matches_title
 from raftviz.ui.shell.hidden_answers import is_question_open
 from raftviz.ui.shell.palette import contents
 from raftviz.ui.shell.palette.ranking import ranked_results
-from raftviz.ui.teaching.help.opening import show_guides
-from raftviz.ui.teaching.home.controller import HomeController
 
 _WIDTH, _HEIGHT = 1100, 600
 """The size of the command palette in pixels, at the normal text size."""

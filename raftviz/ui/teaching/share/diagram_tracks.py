@@ -14,6 +14,7 @@ from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
+from raftviz.ui.help.legend_model import client_kind, kinds_in
 from raftviz.ui.stage.model.ring import (
     RingState,
     ring_occupants,
@@ -33,7 +34,6 @@ from raftviz.ui.stage.ring.motions import ring_motions, tally_id
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.ring.scene import still_parts
 from raftviz.ui.stage.ring.tally_layout import tally_signs, waiting_links
-from raftviz.ui.teaching.help.legend_model import client_kind, kinds_in
 from raftviz.ui.teaching.share.drawings import Table, ValueTrack
 from raftviz.ui.teaching.share.message_tracks import MessageTracks
 from raftviz.ui.teaching.share.motion_tracks import MotionTrack, page_id

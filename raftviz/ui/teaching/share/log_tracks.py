@@ -22,6 +22,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.theme import first_with_color
 from raftviz.ui.base.theme.tile_shape import Commitment
+from raftviz.ui.help.legend_model import kinds_of_piece
 from raftviz.ui.stage.layout import StageLayout
 from raftviz.ui.stage.logs.card_picture import CardPicture
 from raftviz.ui.stage.logs.columns import Column
@@ -54,7 +55,6 @@ from raftviz.ui.stage.model.cards.read_flags import answers_read
 from raftviz.ui.stage.model.cards.table import LogsTable, RowBody, RowBuilder, logs_table
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.motion.cues import Cue
-from raftviz.ui.teaching.help.legend_model import kinds_of_piece
 from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
 from raftviz.ui.teaching.share.motion_tracks import MotionTrack
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols

@@ -6,6 +6,7 @@ from collections.abc import Hashable, Sequence
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.units import NEVER
+from raftviz.ui.help.legend_model import TITLES, kind_of
 from raftviz.ui.stage.model.messages import (
     LostMessage,
     faint_messages,
@@ -27,7 +28,6 @@ from raftviz.ui.stage.ring.shrinking import MOST_WITH_WORDS
 from raftviz.ui.stage.ring.tally_layout import tally_signs
 from raftviz.ui.stage.ring.token_faces import faint_look, small_look
 from raftviz.ui.stage.ring.trajectories import TrajectoryPlanner
-from raftviz.ui.teaching.help.legend_model import TITLES, kind_of
 from raftviz.ui.teaching.share.drawings import THEMES, Table, ValueTrack
 from raftviz.ui.teaching.share.shape_symbols import ShapeSymbols
 

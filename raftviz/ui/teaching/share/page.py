@@ -60,6 +60,10 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing
 from raftviz.ui.base.theme.theme import Theme
+from raftviz.ui.help import legend_samples, ring_samples
+from raftviz.ui.help.diagram_samples import DiagramSample
+from raftviz.ui.help.legend_model import LEGEND, LegendRow
+from raftviz.ui.help.legend_panel import paint_timeline_sample
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.motion.director import TOO_FAST
@@ -67,10 +71,6 @@ from raftviz.ui.stage.motion.gestures import AT_REST, SHRINK_MS
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help import legend_samples, ring_samples
-from raftviz.ui.teaching.help.diagram_samples import DiagramSample
-from raftviz.ui.teaching.help.legend_model import LEGEND, LegendRow
-from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
 from raftviz.ui.teaching.share.chart_tracks import timelines
 from raftviz.ui.teaching.share.drawings import Drawings, Table, ValueTrack
 from raftviz.ui.teaching.share.page_html import page_html, text_tree

@@ -39,11 +39,11 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.labels import field_label
 from raftviz.ui.base.widgets.layouts import PageArea
 from raftviz.ui.base.widgets.safe_html import PageBrowser, PageDocument
+from raftviz.ui.help.guide_page import GuidePage
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.ring.request_field import RequestField
 from raftviz.ui.stage.ring.requests import RequestController
-from raftviz.ui.teaching.help.guide_page import GuidePage
 from raftviz.ui.tools.experiments.study_controller import StudyController
 from raftviz.ui.tools.experiments.study_sliders import StudySliders
 from tests.teaching.lessons.sample_lessons import HEAD

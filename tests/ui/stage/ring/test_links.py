@@ -11,6 +11,7 @@ from raftviz.core.explain.majorities.argument import MajorityArgument, ServerGro
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy, Viewpoint
 from raftviz.raft.sentences import say
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.help.legend_model import kinds_in
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.ring import ring_state
 from raftviz.ui.stage.model.state import stage_state
@@ -19,7 +20,6 @@ from raftviz.ui.stage.ring import link_glyphs
 from raftviz.ui.stage.ring.frames import RingPictures
 from raftviz.ui.stage.ring.screen_reader_text import summary
 from raftviz.ui.stage.ring.shrinking import TokenSizes
-from raftviz.ui.teaching.help.legend_model import kinds_in
 from tests.core.sim.worlds import played
 from tests.ui.stage.ring.frames import RING, frames
 from tests.ui.worlds import now, picture

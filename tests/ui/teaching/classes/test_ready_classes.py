@@ -11,8 +11,8 @@ from raftviz.teaching.classes.class_plan import ENDING, read_plan
 from raftviz.teaching.classes.slide_pictures import picture_files
 from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in, shipped_folder
 from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
+from raftviz.ui.home.tiles import Tile
 from raftviz.ui.teaching.classes.what_if.another_rule import show_change
-from raftviz.ui.teaching.home.tiles import Tile
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from tests.teaching.classes.prepared_slides import prepared
 from tests.teaching.classes.ready_classes import CLASSES, SHORT_TALK, slides_of

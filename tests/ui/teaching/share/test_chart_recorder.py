@@ -9,9 +9,9 @@ from PySide6.QtGui import QFont, QImage, QPainter
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.primitive_painter import paint_primitives
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.help.legend_panel import paint_timeline_sample
+from raftviz.ui.help.legend_samples import SAMPLES
 from raftviz.ui.stage.timeline.scene import TimelinePicture
-from raftviz.ui.teaching.help.legend_panel import paint_timeline_sample
-from raftviz.ui.teaching.help.legend_samples import SAMPLES
 from raftviz.ui.teaching.share.chart_recorder import recorded
 
 pytestmark = pytest.mark.usefixtures("qapp")

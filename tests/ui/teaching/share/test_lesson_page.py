@@ -7,7 +7,7 @@ import pytest
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from raftviz.ui.teaching.help.legend_model import TITLES
+from raftviz.ui.help.legend_model import TITLES
 from raftviz.ui.teaching.share.page_form import PageForm
 from tests.teaching.lessons.sample_lessons import lesson, watching
 from tests.ui.base.files.file_dialogs import choose_file

@@ -11,9 +11,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.settings import Settings
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.stage.model.cards.offers import BoardCommand
-from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.cards.challenge_cards import WrongRuleCard
 from tests.teaching.lessons.sample_lessons import challenge_text

@@ -18,9 +18,9 @@ from raftviz.system.input_errors import did_you_mean
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.home.controller import HomeController
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.home.controller import HomeController
 from raftviz.ui.teaching.lessons.cards.boxes import CodeComparison, TaskCard
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_navigation import ALL_LESSONS

@@ -14,10 +14,10 @@ from raftviz.teaching.lessons.parsing import pictures
 from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.home.entrances import LEARN
+from raftviz.ui.home.page import HomePage
 from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.home.entrances import LEARN
-from raftviz.ui.teaching.home.page import HomePage
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
