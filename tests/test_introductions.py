@@ -16,7 +16,7 @@ INTRODUCED = (
     "ui.base.widgets", "ui.shell", "ui.stage.diagram.events", "ui.stage.diagram.layout",
     "ui.stage.logs", "ui.stage.model", "ui.stage.model.cards", "ui.stage.ring", "ui.stage.timeline",
     "ui.teaching.classes", "ui.teaching.lessons.column", "ui.teaching.lessons.control",
-    "ui.teaching.share",
+    "ui.teaching.export",
 )  # fmt: skip
 
 

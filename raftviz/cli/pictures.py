@@ -36,8 +36,8 @@ from raftviz.ui.base.theme.theme import LIGHT, THEMES
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
     from raftviz.teaching.homework.assignment import Assignment
-    from raftviz.ui.teaching.share.picture import PictureContents
-    from raftviz.ui.teaching.share.saving import PaintingExport
+    from raftviz.ui.teaching.export.picture import PictureContents
+    from raftviz.ui.teaching.export.saving import PaintingExport
 
 # Import Qt only when one of these commands runs, because the import is slow.
 # ruff: noqa: PLC0415
@@ -287,7 +287,7 @@ def export(
 def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) -> None:
     need_libraries()
     from raftviz.ui.qapplication import application
-    from raftviz.ui.teaching.share.model import AnimationError
+    from raftviz.ui.teaching.export.model import AnimationError
 
     application(screen=False)
     with exit_on(AnimationError, ShareError), writing(file) as path:
@@ -311,7 +311,7 @@ def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) ->
 def _export_homework(assignment: "Assignment", file: OutputFile) -> None:
     need_libraries()
     from raftviz.ui.qapplication import application
-    from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
+    from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 
     application(screen=False)
     with exit_on(LessonNotFoundError, ScriptError, ShareError), writing(file) as path:
@@ -372,7 +372,7 @@ def _check_diagram_options(options: _ExportOptions) -> None:
 
 def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None:
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.teaching.share.diagram_picture import SHOWS_ONLY_END, period_sheet
+    from raftviz.ui.teaching.export.diagram_picture import SHOWS_ONLY_END, period_sheet
 
     session, from_us = source.session(), ms(options.from_ms or 0)
     if options.to_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
@@ -390,7 +390,7 @@ def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None
 def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
     from raftviz.teaching.lessons.sharing.picture_pages import logs_only, shown_page
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.teaching.share.stop_painter import PAGE_SIZE, StopsExport
+    from raftviz.ui.teaching.export.stop_painter import PAGE_SIZE, StopsExport
 
     if options.stops:
         title, pages = source.lesson.stop_pages()
@@ -407,7 +407,7 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
 
 
 def _write_picture(page: "PictureContents", title: str, options: _ExportOptions, out: Path) -> None:
-    from raftviz.ui.teaching.share.picture import PICTURE_SIZE, PictureExport, PicturePainter
+    from raftviz.ui.teaching.export.picture import PICTURE_SIZE, PictureExport, PicturePainter
 
     painter = PicturePainter(THEMES[options.theme], options.size or PICTURE_SIZE)
     _paint(PictureExport(page, out, painter, title))
@@ -444,7 +444,7 @@ def _run(
 
 
 def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
-    from raftviz.ui.teaching.share.page import PageExport
+    from raftviz.ui.teaching.export.page import PageExport
 
     title = title or out.stem
     if len(runs) == 1:
@@ -454,8 +454,8 @@ def _save_page(runs: list["SharedRun"], title: str, out: Path) -> None:
 
 def _save_animation(session: "Session", options: _ExportOptions, out: Path) -> str:
     from raftviz.ui.screenshot import go_to
-    from raftviz.ui.teaching.share.animation import SIZE, AnimationExport
-    from raftviz.ui.teaching.share.model import animation_times, duration_ms
+    from raftviz.ui.teaching.export.animation import SIZE, AnimationExport
+    from raftviz.ui.teaching.export.model import animation_times, duration_ms
 
     go_to(session, options.to_ms)
     times = animation_times(session, options.from_ms or 0, session.time_us / 1_000)

@@ -24,7 +24,7 @@ from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.theme.theme import LIGHT, PROJECTOR, Theme
 from raftviz.ui.qapplication import application
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.share.picture import PicturePainter
+from raftviz.ui.teaching.export.picture import PicturePainter
 
 HEADLESS_MS = 2_000
 """If a screenshot shows a new cluster, raftviz first simulates the cluster for this time in ms."""

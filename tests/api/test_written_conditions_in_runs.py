@@ -21,7 +21,7 @@ from tests.cli.command_line import raftviz as command
 from tests.core.explain.moments import decision_line
 from tests.core.sim.worlds import a_world, do, played, run
 from tests.random_runs import runs
-from tests.ui.teaching.share.pages import everything_in
+from tests.ui.teaching.export.pages import everything_in
 
 AS_RAFT = tuple(f"{name}: {rule.raft}" for name, rule in CONDITION_RULES.items())
 ODD = (

@@ -8,7 +8,7 @@ from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.ui.help.legend_model import TITLES, kind_of
 from raftviz.ui.stage.layout import stage_layout
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
-from raftviz.ui.teaching.share.page import STAGE
+from raftviz.ui.teaching.export.page import STAGE
 from tests.browsers.browser import BROWSERS, LAPTOP, Browser
 
 PARTS = stage_layout(STAGE)

@@ -28,10 +28,10 @@ from tests.browsers.homework_tablet import Tablet
 from tests.browsers.sample_lessons import NUMBER
 from tests.teaching.lessons.sample_ideas import CURE
 from tests.teaching.lessons.sample_lessons import HEAD
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.homework.assignment_steps import wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.teaching.homework.page_student import buttons_of, press, run_of
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.long

@@ -5,7 +5,7 @@ from selenium.webdriver import Keys
 
 from raftviz.files.startup_document import open_session
 from tests.browsers.page_fixtures import browser, started
-from tests.ui.teaching.share.pages import whole, write_page
+from tests.ui.teaching.export.pages import whole, write_page
 
 __all__ = ["browser", "started"]  # fixtures
 

@@ -27,11 +27,11 @@ from tests.teaching.lessons.sample_cases import (
     case_head,
     case_step,
 )
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import write_page
 from tests.ui.teaching.homework.assignment_steps import wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import identify, open_item, save_in, shown
 from tests.ui.teaching.homework.page_student import buttons_of, run_of
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import write_page
 
 pytestmark = pytest.mark.long
 

@@ -10,7 +10,7 @@ from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.teaching.lessons.sharing.run_choices import UNCHANGED, with_choices
 from tests.browsers.browser import PHONE, Browser
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
-from tests.ui.teaching.share.pages import BRANCHES, session_of, whole, write_page
+from tests.ui.teaching.export.pages import BRANCHES, session_of, whole, write_page
 
 pytestmark = pytest.mark.long
 

@@ -12,8 +12,8 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.browser import BROWSERS, Browser
 from tests.browsers.page_server import served
 from tests.teaching.lessons.sample_lessons import lesson
-from tests.ui.teaching.share.homework_pages import TWO_TASKS
-from tests.ui.teaching.share.pages import session_of, step_of, whole, write_page
+from tests.ui.teaching.export.homework_pages import TWO_TASKS
+from tests.ui.teaching.export.pages import session_of, step_of, whole, write_page
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("qapp")]
 

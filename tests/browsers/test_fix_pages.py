@@ -11,8 +11,8 @@ from tests.browsers.browser import BROWSERS, LAPTOP
 from tests.browsers.homework_tablet import Tablet
 from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, RAFTS
 from tests.teaching.lessons.sample_lessons import lesson
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import write_page
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import write_page
 
 pytestmark = pytest.mark.long
 

@@ -14,7 +14,7 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import PageItem, hand_in_data
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import Submission, read_submission, submission_bytes
-from raftviz.ui.teaching.share.page_html import WEB_FILES
+from raftviz.ui.teaching.export.page_html import WEB_FILES
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.teaching.homework.graded_class import assignment
 from tests.teaching.homework.page_items import page_items

@@ -14,14 +14,14 @@ from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.model.pointing import targets_of
-from raftviz.ui.teaching.share.stage_pictures import FINGER_PX
+from raftviz.ui.teaching.export.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet
 from tests.browsers.page_server import served
 from tests.browsers.sample_lessons import NUMBER
 from tests.teaching.lessons import point_lessons
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import block_of
 
 MARKUP = "<i>Łucja</i></script>"
 

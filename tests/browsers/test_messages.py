@@ -8,7 +8,7 @@ from selenium.webdriver import Keys
 from raftviz.core.explain.captions.caption import resting_caption
 from raftviz.core.sim.units import ms
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.teaching.share.page import TEXT_SCALE
+from raftviz.ui.teaching.export.page import TEXT_SCALE
 from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures
     EVENTFUL,
     PARTS,
@@ -18,7 +18,7 @@ from tests.browsers.page_fixtures import (  # noqa: F401 - fixtures
     message_description,
     started,
 )
-from tests.ui.teaching.share.pages import session_of, whole, write_page
+from tests.ui.teaching.export.pages import session_of, whole, write_page
 
 pytestmark = pytest.mark.long
 

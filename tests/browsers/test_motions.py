@@ -14,7 +14,7 @@ from raftviz.ui.stage.motion.gestures import Tween, duration_ms, pose_at
 from tests.browsers.browser import Browser
 from tests.browsers.page_fixtures import EVENTFUL, browser, started
 from tests.browsers.real_time import AFTER_ALL_MOTIONS_MS, pass_real_time, stop_real_time
-from tests.ui.teaching.share.pages import REPAIR, block_of, session_of, whole, write_page
+from tests.ui.teaching.export.pages import REPAIR, block_of, session_of, whole, write_page
 
 __all__ = ["browser", "started"]  # fixtures
 

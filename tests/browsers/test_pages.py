@@ -31,7 +31,7 @@ from raftviz.ui.stage.motion.cues import cues_between
 from raftviz.ui.stage.motion.gestures import REGROUP, duration_ms
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-from raftviz.ui.teaching.share.page import TEXT_SCALE
+from raftviz.ui.teaching.export.page import TEXT_SCALE
 from tests.browsers.browser import LAPTOP, PHONE, Browser
 from tests.browsers.page_fixtures import (
     EVENTFUL,
@@ -44,8 +44,8 @@ from tests.browsers.page_fixtures import (
 )
 from tests.browsers.real_time import pass_real_time, stop_real_time
 from tests.teaching.lessons import point_lessons, sample_lessons
-from tests.ui.teaching.share.homework_pages import TWO_TASKS, WRITES
-from tests.ui.teaching.share.pages import (
+from tests.ui.teaching.export.homework_pages import TWO_TASKS, WRITES
+from tests.ui.teaching.export.pages import (
     REPAIR,
     caption_lines,
     session_of,

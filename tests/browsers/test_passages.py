@@ -11,8 +11,8 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.browser import BROWSERS, PHONE
 from tests.browsers.homework_tablet import Tablet
 from tests.teaching.lessons.sample_lessons import lesson
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import write_page
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import write_page
 
 pytestmark = pytest.mark.long
 

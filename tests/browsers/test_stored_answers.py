@@ -7,7 +7,7 @@ import pytest
 from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.submission import read_submission
-from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
+from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 from tests.browsers.homework_tablet import Tablet
 from tests.compat import stored_meaning
 from tests.compat.reworded_texts import reworded_plan

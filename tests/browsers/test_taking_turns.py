@@ -11,7 +11,7 @@ from raftviz.teaching.homework.submission import read_submission
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
 from tests.teaching.homework.two_students import ANN, BOB, QUESTIONS, TURN_ORDERS, Student
-from tests.ui.teaching.share.homework_pages import write_homework
+from tests.ui.teaching.export.homework_pages import write_homework
 
 pytestmark = pytest.mark.long
 

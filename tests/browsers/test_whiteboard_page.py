@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.sim.units import ms
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
 from tests.core.sim.whiteboards import FIGURE_8_D, board, play, sentence
-from tests.ui.teaching.share.pages import whole, write_page
+from tests.ui.teaching.export.pages import whole, write_page
 
 pytestmark = pytest.mark.long
 

@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.teaching.classes.class_plan import ClassPlan, Slide
 from tests.cli.command_line import raftviz
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.pages import block_of
 
 pytestmark = pytest.mark.slow
 

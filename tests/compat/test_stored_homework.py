@@ -30,7 +30,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.compat import stored_meaning, stored_results
 from tests.compat.stored_editions import EDITIONS, stored, unpacked, with_keys
 from tests.teaching.homework.page_items import page_items
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

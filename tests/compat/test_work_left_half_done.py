@@ -31,7 +31,7 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.compat import stored_meaning
 from tests.teaching.homework.page_items import page_items
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

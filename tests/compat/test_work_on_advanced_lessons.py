@@ -25,7 +25,7 @@ from tests.compat import stored_meaning
 from tests.course import shipped_lessons
 from tests.teaching.homework.page_items import page_items
 from tests.teaching.lessons.progress.skipped_work import keeps_first_step
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.pages import block_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

@@ -17,7 +17,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.ui.screenshot import image_of
 from raftviz.ui.shell.main_window import MainWindow
-from raftviz.ui.teaching.share.gif_encoder import GifEncoder
+from raftviz.ui.teaching.export.gif_encoder import GifEncoder
 from tests.ui.user import ManualClock, Person
 
 FRAME_MS = 70

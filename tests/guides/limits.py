@@ -75,7 +75,7 @@ LIMITS = {
             "teaching.lessons.sharing.run_choices.MAX_CHOICES",
             "",
         ),
-        "longest animation": ("ui.teaching.share.model.LONGEST_MS", "seconds"),
+        "longest animation": ("ui.teaching.export.model.LONGEST_MS", "seconds"),
     },
     "Limits of homework": {
         "maximum size of a student's file": ("teaching.homework.submission.MAX_SIZE", "MB"),

@@ -155,7 +155,7 @@ class AssignmentItem:
         return self._numbers_from("", PAGE_VARIANTS)
 
     def variant(self, student_id: str) -> int:
-        """Return the index of this student's test in ``page_numbers``, as ``ui/teaching/share/web/hand_in.js`` does."""
+        """Return the index of this student's test in ``page_numbers``, as ``ui/teaching/export/web/hand_in.js`` does."""
         digest = sha256(f"{self.assignment_id}\0{self.id}\0{page_id(student_id)}".encode()).digest()
         return int.from_bytes(digest[:4]) % len(self.page_numbers)
 

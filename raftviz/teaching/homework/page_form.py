@@ -1,7 +1,7 @@
 """Prepare an assignment for a web page, which has no simulator and computes no points.
 
 The run of a lesson does not depend on a student's answers. So the page gets the progress changes of the
-solution without their answers, and ``ui/teaching/share/web/hand_in.js`` inserts those of the student. Grading replays
+solution without their answers, and ``ui/teaching/export/web/hand_in.js`` inserts those of the student. Grading replays
 them like all others.
 
 Such an assignment has the same rules on the page and in the window. Tasks give no points, and *Play* does them.

@@ -25,10 +25,10 @@ from raftviz.ui.teaching.classes import commands as classes
 from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.decisions import commands as decisions
 from raftviz.ui.teaching.exams import commands as exams
+from raftviz.ui.teaching.export import commands as share
 from raftviz.ui.teaching.homework import commands as homework
 from raftviz.ui.teaching.lessons.menus import commands as lessons
 from raftviz.ui.teaching.lessons.writing import commands as writing
-from raftviz.ui.teaching.share import commands as share
 from raftviz.ui.teaching.write_raft import commands as lab
 from raftviz.ui.tools.futures import commands as futures
 from raftviz.ui.tools.live import commands as live

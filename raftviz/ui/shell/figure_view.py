@@ -17,7 +17,7 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.share.figure_painter import paint_figure
+from raftviz.ui.teaching.export.figure_painter import paint_figure
 
 _MARGIN = 16
 

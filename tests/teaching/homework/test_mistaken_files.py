@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.teaching.homework.gradebook import ProblemCause
 from raftviz.teaching.homework.submission import MAX_SIZE, SUFFIX
-from raftviz.ui.teaching.share.page_html import page_html
+from raftviz.ui.teaching.export.page_html import page_html
 from tests.teaching.homework.graded_class import PLAN, grade
 
 PAGE = page_html("homework", "Week 1", assignment={"text": PLAN}, data={})

@@ -28,7 +28,7 @@ from raftviz.ui.stage.logs.pieces import BlockLook
 from raftviz.ui.stage.ring import shape_painter
 from raftviz.ui.stage.ring.message_data import MessageFace
 from raftviz.ui.stage.ring.picture import ClusterPicture
-from raftviz.ui.teaching.share.picture import PicturePainter
+from raftviz.ui.teaching.export.picture import PicturePainter
 from tests.ui.stage.random_runs import every_moment, random_run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

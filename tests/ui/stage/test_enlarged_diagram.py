@@ -19,7 +19,7 @@ from raftviz.files.scenario_files import read_scenario
 from raftviz.raft.server import Leader
 from raftviz.ui.base.session.arrangement import WindowFacts, WindowMode
 from raftviz.ui.stage.diagram.layout.placement import PlacedMark
-from raftviz.ui.teaching.share.saving import ALL_PAGES
+from raftviz.ui.teaching.export.saving import ALL_PAGES
 from tests.core.recordings.recording_builder import read_history, write_recording
 
 pytestmark = pytest.mark.slow

@@ -37,7 +37,7 @@ from tests.ui.stage.resting.picture_check import SeenPicture, passed_tokens, tex
 from tests.ui.stage.tally_check import covered_by_tallies, tally_faults
 from tests.ui.stage.token_check import token_faults
 from tests.ui.stage.whole_window import explain_everything, explain_last_event, show_everything
-from tests.ui.teaching.share.pages import reopened, whole, write_page
+from tests.ui.teaching.export.pages import reopened, whole, write_page
 from tests.ui.worlds import now
 
 PARTS, RUNS, PAUSES = 5, 10, 50

@@ -15,7 +15,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import message_glyphs
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.picture import Marks
-from tests.ui.teaching.share.pages import block_of, session_of, whole, write_page
+from tests.ui.teaching.export.pages import block_of, session_of, whole, write_page
 
 RIVALS = "cluster 3 seed=1 disk=0ms\ntimeout S1\nrun 2ms\ntimeout S2"
 RING = (500, 500)

@@ -49,7 +49,7 @@ from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.teaching.lessons.sample_lessons import start_lesson, watching
 from tests.ui.stage.descriptions import cell_words, row_words, summary
-from tests.ui.teaching.share.pages import block_of, write_page
+from tests.ui.teaching.export.pages import block_of, write_page
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped", "qapp")]
 

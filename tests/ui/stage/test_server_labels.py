@@ -20,7 +20,7 @@ from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.painter import Painter
 from raftviz.ui.teaching.lessons.handouts.handout_picture import picture_html
 from tests.ui.stage.descriptions import row_words, summary
-from tests.ui.teaching.share.pages import everything_in, write_page
+from tests.ui.teaching.export.pages import everything_in, write_page
 
 DECISION = "```{do}\nreach S1 -> S2\n```\n```{decide}\nmessage: RequestVote S1 -> S2\n```\n"
 FIRST_LINE = 11

@@ -84,7 +84,7 @@ def answer_prose(question: Question, value: float) -> str:
 
 
 def order_name(student_id: str) -> str:
-    """Return the name for ``Question.order`` in homework with a page, as ``ui/teaching/share/web/homework_step.js`` does."""
+    """Return the name for ``Question.order`` in homework with a page, as ``ui/teaching/export/web/homework_step.js`` does."""
     return str(sum(page_id(student_id).encode()) % PAGE_ORDERS)
 
 

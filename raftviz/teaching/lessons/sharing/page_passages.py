@@ -1,6 +1,6 @@
 """What a web page needs to know about a solved passage, so that it folds its texts as the window does.
 
-Shared pages and homework pages both use it. ``ui/teaching/share/web/passages.js`` draws their folded lines and
+Shared pages and homework pages both use it. ``ui/teaching/export/web/passages.js`` draws their folded lines and
 verdicts.
 """
 

@@ -3,7 +3,7 @@
 Between two events, only timers and messages change. All other parts are calculated once per event.
 
 To appear on shared pages, a new kind of symbol also needs a place in
-``ui/teaching/share/diagram_tracks.py``.
+``ui/teaching/export/diagram_tracks.py``.
 """
 
 from collections.abc import Iterator, Sequence, Set

@@ -15,7 +15,7 @@ from raftviz.teaching.classes.stop_pages import StopPage, stop_pages
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.share.stop_painter import StopsExport
+from raftviz.ui.teaching.export.stop_painter import StopsExport
 
 # Imports inside functions make a class plan open faster.
 # ruff: noqa: PLC0415
@@ -82,7 +82,7 @@ def ask_for_handout(context: AppContext, plans: ClassPlans) -> None:
 
 def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None) -> None:
     """Ask for a file name. Save the stops of the slide in ``row``, or of all slides, as pages of a PDF file."""
-    from raftviz.ui.teaching.share.saving import chosen_theme, save_painted
+    from raftviz.ui.teaching.export.saving import chosen_theme, save_painted
 
     pages: list[StopPage] = []
 
@@ -112,7 +112,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
 
 def ask_for_class_page(context: AppContext, plans: ClassPlans) -> None:
     """Ask for a file name, and save the slides as one page. It contains no notes for teachers."""
-    from raftviz.ui.teaching.share.saving import save_page
+    from raftviz.ui.teaching.export.saving import save_page
 
     shared = SharedSlides()
 

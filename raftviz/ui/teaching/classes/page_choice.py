@@ -93,7 +93,7 @@ def save_page(
     failed: Callable[[Exception], object],
 ) -> None:
     """Check and write the page."""
-    from raftviz.ui.teaching.share.homework_page import HomeworkPageExport  # noqa: PLC0415 - slow to import
+    from raftviz.ui.teaching.export.homework_page import HomeworkPageExport  # noqa: PLC0415 - slow to import
 
     export = HomeworkPageExport(assignment, page.path)
 

@@ -30,9 +30,9 @@ from raftviz.ui.stage.reserved_room import ReservedRoom, with_clients
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.classes.picture_view import picture_pixmap
 from raftviz.ui.teaching.classes.reserved_rooms import ReservedRooms, reserve_for_story
+from raftviz.ui.teaching.export.animation import AnimationPicture
+from raftviz.ui.teaching.export.stop_painter import page_picture
 from raftviz.ui.teaching.lessons.control.controller import LessonController
-from raftviz.ui.teaching.share.animation import AnimationPicture
-from raftviz.ui.teaching.share.stop_painter import page_picture
 
 PREVIEW = QSize(640, 400)
 

@@ -11,7 +11,7 @@ from raftviz.files.startup_document import open_session
 from raftviz.teaching.lessons.sharing.shared_run import shared_session
 from raftviz.ui.base.files.controller import EXPORT_CANCELED
 from raftviz.ui.base.files.session_opener import CANCELLED
-from raftviz.ui.teaching.share.saving import save_page
+from raftviz.ui.teaching.export.saving import save_page
 from tests.ui.base.files.file_dialogs import FastClock, choose_file
 
 pytestmark = pytest.mark.long

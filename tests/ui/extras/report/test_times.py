@@ -9,9 +9,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.panels.plots.data_series import PLOTS, Measures, words_at
 from raftviz.ui.panels.plots.plot_grid import Panel
-from raftviz.ui.teaching.share.time_box import time_boxes
+from raftviz.ui.teaching.export.time_box import time_boxes
 from tests.extras.report.sample_logs import write_etcd_logs
-from tests.ui.teaching.share.pages import block_of, whole, write_page
+from tests.ui.teaching.export.pages import block_of, whole, write_page
 from tests.ui.user import Person, SharedWindow
 
 END = "07:08:05.007"

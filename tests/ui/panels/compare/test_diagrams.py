@@ -13,7 +13,7 @@ from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.panels.cluster_settings.controller import ClusterSettingsController
 from raftviz.ui.panels.compare.page import CompareView
-from raftviz.ui.teaching.share import diagram_picture
+from raftviz.ui.teaching.export import diagram_picture
 from tests.ui.user import Person, SharedWindow
 
 
@@ -66,7 +66,7 @@ def test_an_exported_picture_has_the_titles_of_the_page(person: Person, monkeypa
 def test_a_copied_diagram_has_the_sentence(person: Person, monkeypatch: pytest.MonkeyPatch) -> None:
     headings = []
     monkeypatch.setattr(
-        "raftviz.ui.teaching.share.saving.copy_picture",
+        "raftviz.ui.teaching.export.saving.copy_picture",
         lambda _context, _sheet, painter, _area: headings.append(painter.heading),
     )
     view = outcomes(person)

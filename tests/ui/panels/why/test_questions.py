@@ -25,7 +25,7 @@ from raftviz.ui.base.session.question_source import QuestionSource
 from raftviz.ui.base.widgets.question_list import QuestionLink
 from raftviz.ui.panels.why import page as page_module
 from raftviz.ui.shell.palette.dialog import CommandPalette
-from raftviz.ui.teaching.share import saving
+from raftviz.ui.teaching.export import saving
 from tests.core.session.sample_runs import ELECTED, played
 from tests.ui.panels.why.opened import is_why_open, why_page
 from tests.work_counter import work_of

@@ -24,7 +24,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from tests.core.sim.whiteboards import play
 from tests.ui.panels.history.listed import history, rows
 from tests.ui.panels.why.opened import why_page
-from tests.ui.teaching.share.pages import session_of
+from tests.ui.teaching.export.pages import session_of
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from raftviz.ui.stage.diagram.events.model import NETWORK
 from raftviz.ui.stage.diagram.events.scope import DiagramFilter
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.events.tiles import starting_tiles
-from raftviz.ui.teaching.share.diagram_picture import exported_sheet
+from raftviz.ui.teaching.export.diagram_picture import exported_sheet
 from tests.ui.stage.diagram import oracle
 from tests.ui.stage.diagram.picture import tears_and_tints
 from tests.ui.stage.diagram.sheets import after_script, labels_of, scope_of, sheet_of

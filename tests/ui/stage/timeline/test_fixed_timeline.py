@@ -17,8 +17,8 @@ from raftviz.ui.stage.timeline import fixed_timeline
 from raftviz.ui.stage.timeline.election_timers import TimerBar, with_timer_remainders
 from raftviz.ui.stage.timeline.fixed_timeline import FixedTimeline
 from raftviz.ui.stage.timeline.labels import LabelSizes, Pill, UnplacedLabel, place_event_labels
+from raftviz.ui.teaching.export.chart_recorder import recorded
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
-from raftviz.ui.teaching.share.chart_recorder import recorded
 from tests.tools.experiments.lease_study import EXACT, SLOW, lease_run
 
 pytestmark = pytest.mark.usefixtures("qapp")

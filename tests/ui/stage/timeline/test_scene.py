@@ -21,7 +21,7 @@ from raftviz.ui.stage.timeline.hit_test import Pointer, action_words, hit, leg_w
 from raftviz.ui.stage.timeline.index import TimelineIndex
 from raftviz.ui.stage.timeline.labels import merged_violations
 from raftviz.ui.stage.timeline.scene import ActionSymbol, TimelinePicture, legs_in, timeline_picture
-from raftviz.ui.teaching.share.chart_tracks import rows_without_hints
+from raftviz.ui.teaching.export.chart_tracks import rows_without_hints
 from tests.core.sim.worlds import do, led_by
 from tests.ui.worlds import timeline_index
 

@@ -34,7 +34,7 @@ from tests.ui.teaching.classes.class_window import (
     titles,
     to_next_stop,
 )
-from tests.ui.teaching.share.pages import block_of, everything_in
+from tests.ui.teaching.export.pages import block_of, everything_in
 from tests.ui.user import Person
 
 __all__ = ["one_screen", "person"]  # fixtures

@@ -23,8 +23,8 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.teaching.classes.slide_list import SlideList
+from raftviz.ui.teaching.export import figure_painter
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
-from raftviz.ui.teaching.share import figure_painter
 from tests.ui.fixed_typeface import FixedTypeface
 from tests.ui.stage.resting.spoken_check import spoken_faults
 from tests.ui.teaching.classes.class_votes import decide, finish_search

@@ -17,7 +17,7 @@ from raftviz.ui.panels.why.deciding_rule import ANSWER_FIRST
 from tests.teaching.lessons.running.sample_tasks import WHO
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.classes.class_window import begin, next_stop
-from tests.ui.teaching.share.pages import BRANCHES, session_of
+from tests.ui.teaching.export.pages import BRANCHES, session_of
 from tests.ui.user import Person, SharedWindow, open_window
 
 pytestmark = pytest.mark.slow

@@ -30,7 +30,7 @@ from tests.ui.teaching.classes.class_window import (
     press,
     titles,
 )
-from tests.ui.teaching.share.pages import block_of
+from tests.ui.teaching.export.pages import block_of
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("one_screen")]

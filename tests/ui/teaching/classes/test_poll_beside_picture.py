@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.presenter.picture_cover import PollPicture
 from raftviz.ui.teaching.classes.slide_show import SlideShow
 from raftviz.ui.teaching.classes.strip.opening import edit_slide
-from raftviz.ui.teaching.share.stop_painter import page_picture
+from raftviz.ui.teaching.export.stop_painter import page_picture
 from tests.cli.command_line import raftviz
 from tests.teaching.classes.sample_decks import COLORS, write_deck
 from tests.ui.teaching.classes.class_window import (

@@ -11,8 +11,8 @@ from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.handouts.handout import write_handout
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart
 from tests.ui.teaching.classes.class_window import begin, one_screen
+from tests.ui.teaching.export.pages import block_of, write_page
 from tests.ui.teaching.homework.homework_window import ASSIGNMENT, answer, open_item, person, shown
-from tests.ui.teaching.share.pages import block_of, write_page
 
 __all__ = ["one_screen", "person"]
 

@@ -29,8 +29,8 @@ from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
 from raftviz.ui.teaching.classes.console_stage import ConsoleStage
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.ui.teaching.classes.class_window import begin, one_screen, person, press  # noqa: F401
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import block_of, write_page
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import block_of, write_page
 
 pytestmark = pytest.mark.usefixtures("qapp")
 

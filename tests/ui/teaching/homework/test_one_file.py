@@ -22,16 +22,16 @@ from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 from raftviz.ui.teaching.homework import grading_job
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
-from raftviz.ui.teaching.share.homework_page import HomeworkPageExport
 from tests.cli.command_line import raftviz
 from tests.teaching.homework.graded_class import HEAD, assignment, grade, hand_in, submission
 from tests.teaching.homework.sample_assignments import as_page
+from tests.ui.teaching.export.homework_pages import write_homework
 from tests.ui.teaching.homework.homework_window import answer, postpone_name, shown
-from tests.ui.teaching.share.homework_pages import write_homework
 from tests.ui.user import Person, open_window
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("qapp")]

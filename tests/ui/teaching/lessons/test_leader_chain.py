@@ -23,8 +23,8 @@ from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing
 from raftviz.ui.stage.diagram.widgets.staged_layout import GrowingDiagram
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
-from tests.ui.teaching.share.homework_pages import OWN_LESSON, write_homework
-from tests.ui.teaching.share.pages import block_of, write_page
+from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
+from tests.ui.teaching.export.pages import block_of, write_page
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.usefixtures("qapp")

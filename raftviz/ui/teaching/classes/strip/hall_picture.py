@@ -29,12 +29,12 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.reserved_room import ReservedRoom
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.classes.reserved_rooms import ReservedRooms
+from raftviz.ui.teaching.export.figure_painter import paint_figure
 from raftviz.ui.teaching.lessons.column.slide_column import ColumnSizes, SlideColumn, shared_sizes
 from raftviz.ui.teaching.lessons.column.step_page import largest_scale
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
-from raftviz.ui.teaching.share.figure_painter import paint_figure
 
 HALL_SIZE = QSize(1280, 606)
 """The room between the title and the bar, on a projector with 1280×720 pixels."""

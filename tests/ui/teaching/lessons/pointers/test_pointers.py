@@ -23,9 +23,9 @@ from raftviz.teaching.lessons.running.folding import PassageFolder
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
 from raftviz.ui.stage.model.cards import news
+from raftviz.ui.teaching.export.page_html import text_tree
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
-from raftviz.ui.teaching.share.page_html import text_tree
 from tests.ui.teaching.lessons.handouts.handout_html import handout
 
 pytestmark = pytest.mark.slow

@@ -20,8 +20,8 @@ from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, MESSAGES, SERVERS
 from tests.teaching.lessons.sample_lessons import lesson
 from tests.ui.answering import give_answer, open_form
+from tests.ui.teaching.export.pages import everything_in, write_page
 from tests.ui.teaching.lessons.handouts.handout_html import handout
-from tests.ui.teaching.share.pages import everything_in, write_page
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

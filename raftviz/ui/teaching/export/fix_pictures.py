@@ -1,0 +1,39 @@
+"""Prepares a ``{fix}`` for ``ui/teaching/export/web/fix.js``: the picture of the attack, and the stories of each rule."""
+
+from raftviz.core.session.session import Session
+from raftviz.teaching.lessons.model.fixes import Fix
+from raftviz.teaching.lessons.running.attacks import Attack
+from raftviz.teaching.lessons.running.rule_trials import try_rule
+from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
+from raftviz.ui.teaching.export.stage_pictures import StagePictures
+from raftviz.ui.teaching.export.story_pictures import Preparing, playback_pictures
+from raftviz.ui.teaching.lessons.cards.fix_cards import LET_RAFTVIZ_ATTACK, TRY_ANOTHER
+from raftviz.ui.teaching.lessons.control.fix_stories import (
+    attack_at_end,
+    run_at_end,
+    shown_replay,
+    trial_stories,
+    verdict_of,
+)
+
+
+def prepared_fix(pictures: StagePictures, home: Session, fix: Fix, attack: Attack) -> Preparing:
+    """Return the rules with their outcomes. Raises ScriptError if a wrong one has no refutation."""
+    rules = []
+    for option in fix.options:
+        trial, stories = try_rule(fix, option, attack), []
+        for story in trial_stories(trial, attack, home):
+            playback = yield from playback_pictures(pictures, story)
+            ending = {"outcome": story.outcome, "cause": story.cause, "tone": story.tone}
+            stories.append({"playback": playback, **ending})
+        verdict = verdict_of(trial.outcome, attack)
+        rules.append({"text": option.text, "stories": stories, "verdict": verdict})
+    held = run_at_end(shown_replay(try_rule(fix, fix.rafts_option, attack)), home)
+    return {
+        "text": fix.question,
+        "attack": pictures.stage(resting_picture(attack_at_end(attack, home))),
+        "held": pictures.stage(resting_picture(held)),
+        "rules": rules,
+        "rafts": fix.options.index(fix.rafts_option),
+        "words": {"counter": LET_RAFTVIZ_ATTACK, "again": TRY_ANOTHER},
+    }
