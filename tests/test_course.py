@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.plan_check import check_lesson_or_plan
 from raftviz.teaching.lessons.library.catalog import all_lessons, names_of, shipped_folder
 from raftviz.teaching.lessons.parsing.parser import _DIRECTIVES
+from raftviz.teaching.slides.plan_check import check_lesson_or_plan
 from tests.course import SAMPLES
 
 FILES = sorted(SAMPLES.rglob("*.md"))

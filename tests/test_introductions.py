@@ -11,11 +11,11 @@ INTRODUCED = (
     "cli", "live", "raft",
     "core.analysis", "core.explain.pages", "core.explain.wordings", "core.properties",
     "core.recordings", "core.scenario", "core.session", "core.sim", "core.sim.actions",
-    "teaching.classes", "teaching.homework", "teaching.lessons.parsing",
+    "teaching.slides", "teaching.homework", "teaching.lessons.parsing",
     "teaching.lessons.progress", "teaching.lessons.running",
     "ui.base.widgets", "ui.shell", "ui.stage.diagram.events", "ui.stage.diagram.layout",
     "ui.stage.logs", "ui.stage.model", "ui.stage.model.cards", "ui.stage.ring", "ui.stage.timeline",
-    "ui.teaching.classes", "ui.teaching.lessons.column", "ui.teaching.lessons.control",
+    "ui.teaching.slides", "ui.teaching.lessons.column", "ui.teaching.lessons.control",
     "ui.teaching.export",
 )  # fmt: skip
 

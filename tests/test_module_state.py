@@ -27,7 +27,7 @@ WITHOUT_RECORDINGS = (
         "live/",
         "tools/search/",
         "tools/experiments/",
-        "teaching/classes/",
+        "teaching/slides/",
         "teaching/exams/",
         "teaching/puzzles/",
         "teaching/rounds/",

@@ -10,11 +10,11 @@ from raftviz.benchmarks.simulated_class import ASSIGNMENT, write_class
 from raftviz.benchmarks.workload import Figures
 from raftviz.system.garbage_collection import relax_gc
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.packing import drawing_pools, packed
+from raftviz.teaching.slides.class_plan import read_plan
 
 STUDENTS = 120
 

@@ -212,9 +212,9 @@ def _corrected(
     is_reworded: bool,
 ) -> "Assignment":
     """Save in the assignment's file which earlier wordings still count, and return the assignment."""
-    from raftviz.teaching.classes.class_plan import editable_bytes  # noqa: PLC0415
     from raftviz.teaching.homework.corrections import with_versions  # noqa: PLC0415
     from raftviz.teaching.homework.work_matching import version_of  # noqa: PLC0415
+    from raftviz.teaching.slides.class_plan import editable_bytes  # noqa: PLC0415
 
     old = _read(original) if original else homework
     if old.id != homework.id:
@@ -256,8 +256,8 @@ def _read_roster(path: Path) -> Roster:
 
 
 def _read(path: Path) -> "Assignment":
-    from raftviz.teaching.classes.class_plan import read_plan_bytes  # noqa: PLC0415 - needed only for grading
     from raftviz.teaching.homework.assignment import read_assignment  # noqa: PLC0415
+    from raftviz.teaching.slides.class_plan import read_plan_bytes  # noqa: PLC0415 - needed only for grading
 
     try:
         return read_assignment(read_plan_bytes(path))

@@ -13,7 +13,6 @@ from raftviz.cli.option_types import IntRange, force_option, json_option
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import counting_bar
-from raftviz.teaching.classes.plan_check import picture_warnings
 from raftviz.teaching.homework.assignment_check import check_with_homework, homework_warnings
 from raftviz.teaching.lessons.authoring.checker import SEEDS
 from raftviz.teaching.lessons.authoring.extra_faults import find_fragile_answers
@@ -28,6 +27,7 @@ from raftviz.teaching.lessons.library.source import (
 )
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.slides.plan_check import picture_warnings
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
 
 _SAMPLE_TESTS = NEW_TESTS[:2]

@@ -22,12 +22,6 @@ from raftviz.files.scenario_files import (
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.progress_bar import counting_bar
-from raftviz.teaching.classes import slide_pictures
-from raftviz.teaching.classes.class_plan import ENDING, ClassPlan, Slide, read_plan, read_plan_bytes
-from raftviz.teaching.classes.example_tests import with_example_test
-from raftviz.teaching.classes.prepared_slide import ExportedPicture, PreparedSlide, SlideError
-from raftviz.teaching.classes.slide_runs import picture_of
-from raftviz.teaching.classes.slides import SharedSlides, preparing
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import (
     GeneratedLesson,
@@ -39,11 +33,17 @@ from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import begin_steps
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, shared_step
+from raftviz.teaching.slides import slide_pictures
+from raftviz.teaching.slides.class_plan import ENDING, ClassPlan, Slide, read_plan, read_plan_bytes
+from raftviz.teaching.slides.example_tests import with_example_test
+from raftviz.teaching.slides.preparation import SharedSlides, preparing
+from raftviz.teaching.slides.prepared_slide import ExportedPicture, PreparedSlide, SlideError
+from raftviz.teaching.slides.slide_runs import picture_of
 
 if TYPE_CHECKING:
     from raftviz.core.session.session import Session
-    from raftviz.teaching.classes.stop_pages import StopPage
     from raftviz.teaching.homework.assignment import Assignment
+    from raftviz.teaching.slides.stop_pages import StopPage
 
 
 class NoClusterError(UnreadableError):
@@ -133,7 +133,7 @@ class LessonRuns:
 
     def stop_pages(self) -> tuple[str, list["StopPage"]]:
         """Return the title of a class plan, and the pages of the chosen slides."""
-        from raftviz.teaching.classes.stop_pages import stop_pages  # noqa: PLC0415 - rarely needed
+        from raftviz.teaching.slides.stop_pages import stop_pages  # noqa: PLC0415 - rarely needed
 
         if self.kind is not DocumentKind.CLASS_PLAN:
             raise UnreadableError(

@@ -118,7 +118,7 @@ def handout(lesson: str, out: Path, *, answers: bool) -> None:
     The handout contains the lesson's text, tasks, and questions, with space to write answers.
     """
     # These imports are slow, and no other command in this module needs them.
-    from raftviz.teaching.classes.prepared_slide import SlideError  # noqa: PLC0415
+    from raftviz.teaching.slides.prepared_slide import SlideError  # noqa: PLC0415
     from raftviz.ui.qapplication import application  # noqa: PLC0415
     from raftviz.ui.teaching.lessons.handouts.handout import parts_of, write_handout  # noqa: PLC0415
     from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart  # noqa: PLC0415

@@ -15,11 +15,11 @@ import attrs
 from raftviz.compat import archived_lessons as archives
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.stop_choices import INSTALLED, read_choices
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import lesson_summary, shipped_summaries
+from raftviz.teaching.slides.stop_choices import INSTALLED, read_choices
 
 _EDITION = re.compile(r" ?edition ([2-5])$")
 _CURRENT = "current"

@@ -9,8 +9,8 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.browsers.page_fixtures import browser, started  # noqa: F401 - fixtures
-from tests.teaching.classes.decision_slides import slide_of
-from tests.teaching.classes.prepared_slides import prepared
+from tests.teaching.slides.decision_slides import slide_of
+from tests.teaching.slides.prepared_slides import prepared
 from tests.ui.teaching.export.pages import write_page
 
 pytestmark = pytest.mark.long

@@ -8,12 +8,12 @@ import pytest
 from selenium.webdriver import Keys
 
 from raftviz.files.page_file import packed
-from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import PAGE_FILE_RULE, Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.model.pointing import targets_of
+from raftviz.teaching.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.export.stage_pictures import FINGER_PX
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import SIDEWAYS, UPRIGHT, Tablet

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.submission import read_submission
+from raftviz.teaching.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 from tests.browsers.homework_tablet import Tablet
 from tests.compat import stored_meaning

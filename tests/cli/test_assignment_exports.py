@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide
+from raftviz.teaching.slides.class_plan import ClassPlan, Slide
 from tests.cli.command_line import raftviz
 from tests.ui.teaching.export.pages import block_of
 

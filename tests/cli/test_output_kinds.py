@@ -23,8 +23,8 @@ from raftviz.extras.check.report import CheckVerdict, Report
 from raftviz.files.session_file import as_saved
 from raftviz.resources import asset_path
 from raftviz.system import atomic_write
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework import grading
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.teaching.write_raft.exercises import VIOLATES
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.tools.search.results import SearchFinding

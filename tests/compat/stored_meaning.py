@@ -15,10 +15,6 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.raft.server import Server
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.class_question import asked_question
-from raftviz.teaching.classes.prepared_slide import PreparedSlide
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.exams.exam import Exam
 from raftviz.teaching.exams.puzzle_part import PuzzlePart
 from raftviz.teaching.exams.question_part import ExamPart
@@ -32,7 +28,11 @@ from raftviz.teaching.lessons.progress.carried_places import find_place
 from raftviz.teaching.lessons.progress.resuming import resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.classes.vote_stories import following_answer
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.class_question import asked_question
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.prepared_slide import PreparedSlide
+from raftviz.ui.teaching.slides.vote_stories import following_answer
 
 
 def _cluster(session: Session) -> str:

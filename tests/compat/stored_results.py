@@ -7,8 +7,6 @@ from typing import Any
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.class_question import asked_question
 from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
@@ -16,7 +14,9 @@ from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.classes.vote_stories import following_answer
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.class_question import asked_question
+from raftviz.ui.teaching.slides.vote_stories import following_answer
 from tests.compat.stored_meaning import _position, _with_all_stops
 
 

@@ -12,8 +12,6 @@ import pytest
 
 from raftviz.compat import ARCHIVE
 from raftviz.resources import DATA_VARIABLE
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.lesson_copies import with_lessons
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.homework.submission import read_submission
@@ -21,6 +19,8 @@ from raftviz.teaching.lessons.authoring.templates import copy_lesson
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file, shipped_folder
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.running.client_plan import client_plan
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.lesson_copies import with_lessons
 from tests.compat import stored_meaning
 from tests.compat.stored_editions import stored, unpacked
 

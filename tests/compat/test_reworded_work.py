@@ -8,7 +8,6 @@ import pytest
 
 from raftviz.resources import DATA_VARIABLE, lesson_path
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.slides import lesson_slide, preparing
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
@@ -20,6 +19,7 @@ from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import shipped_files
 from raftviz.teaching.lessons.progress.class_report import class_report, report_text
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.preparation import lesson_slide, preparing
 from tests.compat import stored_meaning
 from tests.compat.reworded_texts import NEW, reworded, reworded_plan
 from tests.compat.stored_editions import stored, unpacked

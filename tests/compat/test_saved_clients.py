@@ -9,8 +9,8 @@ from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.files.session_file import SessionLoader
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slides import preparing
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
 
 FOLDER = Path(__file__).parents[1] / "data" / "version-1"
 SAVED = (FOLDER / "client-in-the-minority.raft").read_text(encoding="utf-8")

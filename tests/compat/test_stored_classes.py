@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import Slide, read_plan
+from raftviz.teaching.slides.class_plan import Slide, read_plan
 from tests.compat import stored_meaning
 from tests.compat.stored_editions import stored, unpacked, with_keys
 

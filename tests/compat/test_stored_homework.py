@@ -19,7 +19,6 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.class_results import ClassResults
 from raftviz.teaching.homework.grading import grade_files
@@ -27,6 +26,7 @@ from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import read_plan_bytes
 from tests.compat import stored_meaning, stored_results
 from tests.compat.stored_editions import EDITIONS, stored, unpacked, with_keys
 from tests.teaching.homework.page_items import page_items

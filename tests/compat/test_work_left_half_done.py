@@ -21,7 +21,6 @@ import pytest
 from click.testing import CliRunner
 
 from raftviz.cli.commands import main
-from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
@@ -29,6 +28,7 @@ from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 from tests.compat import stored_meaning
 from tests.teaching.homework.page_items import page_items
 from tests.ui.teaching.export.pages import block_of

@@ -12,13 +12,13 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.page_form import hand_in_data
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.compat import stored_meaning
 from tests.course import shipped_lessons
 from tests.teaching.homework.page_items import page_items

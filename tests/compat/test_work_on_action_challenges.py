@@ -12,13 +12,13 @@ from pathlib import Path
 import pytest
 
 from raftviz.files.session_file import SessionLoader
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.teaching.lessons.control.solution_story import story_of_solution
 from tests.compat import stored_meaning
 

@@ -19,7 +19,6 @@ import pytest
 from click.testing import CliRunner
 
 from raftviz.cli.commands import main
-from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
@@ -27,6 +26,7 @@ from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 from tests.compat import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

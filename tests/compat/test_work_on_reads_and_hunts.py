@@ -18,7 +18,6 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.teaching.classes.class_plan import Slide, read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import changes_path, read_changes
 from raftviz.teaching.homework.class_results import ClassResults
@@ -30,6 +29,7 @@ from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import Slide, read_plan
 from tests.compat import stored_meaning, stored_results
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

@@ -23,14 +23,14 @@ from click.testing import CliRunner
 from raftviz.cli.commands import main
 from raftviz.files.session_file import SessionLoader
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import Slide, read_plan, read_plan_bytes
-from raftviz.teaching.classes.story_backup import StoryBackup
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import Slide, read_plan, read_plan_bytes
+from raftviz.teaching.slides.story_backup import StoryBackup
 from tests.compat import stored_meaning
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]

@@ -9,9 +9,9 @@ import pytest
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.files.scenario_files import UnreadableError, read_scenario
 from raftviz.files.startup_document import open_session
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.plan_check import check_lesson_or_plan
 from raftviz.teaching.lessons.library.catalog import find_lesson, lessons_in, plans_in
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.plan_check import check_lesson_or_plan
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 
 PLAN = "---\ntitle: Monday\n---\n\n- 5 min: Vote.\n"

@@ -5,8 +5,8 @@ import pytest
 
 from raftviz.raft.log import Log
 from raftviz.raft.rules import log_is_up_to_date
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slide_pictures import SlidePicture, page_titles
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.slide_pictures import SlidePicture, page_titles
 from tests.guides.class_figures import CLASSES
 from tests.guides.proof_figures import BUILD_UPS, CANDIDATES, FIGURE_8, FIGURES, VOTER_LOG
 

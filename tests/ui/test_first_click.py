@@ -63,7 +63,7 @@ def test_the_tools_do_not_wait_for_a_large_module(loaded: list[list[str]], modul
 def test_the_search_does_not_import_the_slides() -> None:
     code = "import sys, raftviz.ui.shell.palette.dialog; print(*sys.modules)"
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
-    assert "raftviz.ui.teaching.classes.slide_show" not in modules
+    assert "raftviz.ui.teaching.slides.slide_show" not in modules
 
 
 @pytest.mark.long

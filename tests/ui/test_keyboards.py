@@ -17,7 +17,7 @@ from raftviz.ui.base.session.command_type import obstacle_of
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.presenter.talk_keys import RUNNING
 from raftviz.ui.stage.playback.time_slider import TimeSlider
-from tests.ui.teaching.classes.class_window import begin, one_screen, person
+from tests.ui.teaching.slides.class_window import begin, one_screen, person
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 pytestmark = pytest.mark.slow

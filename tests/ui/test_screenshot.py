@@ -13,7 +13,7 @@ from raftviz.files.scenario_files import UnreadableError
 from raftviz.ui import screenshot as still
 from raftviz.ui.screenshot import ScreenshotOptions, render_screenshot
 from raftviz.ui.shell.main_window import MainWindow
-from tests.teaching.classes.sample_decks import COLORS, write_deck
+from tests.teaching.slides.sample_decks import COLORS, write_deck
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QPushButton
 from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.events.outcomes import Headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
-from raftviz.teaching.classes.slide_text import _without_buttons
+from raftviz.teaching.slides.slide_text import _without_buttons
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.answer_forms import ListForm, SelectedAnswer, choice_button

@@ -14,8 +14,6 @@ import attrs
 
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_rules import page_id, spelling_key
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
-from raftviz.teaching.classes.embedded_files import homework_lesson
 from raftviz.teaching.homework.item_versions import AssignmentVersion, read_version
 from raftviz.teaching.homework.own_question import question_lesson, read_question
 from raftviz.teaching.homework.quiz_pool import QuizPool, pool_of
@@ -50,6 +48,8 @@ from raftviz.teaching.lessons.parsing.editions import (
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.rewording import first_directive
 from raftviz.teaching.lessons.running.hidden_variants import draw_number
+from raftviz.teaching.slides.class_plan import ClassPlan, Slide, read_plan
+from raftviz.teaching.slides.embedded_files import homework_lesson
 from raftviz.teaching.write_raft.exercises import EXERCISES
 
 FORMER_VERSION = "# former version: "

@@ -7,10 +7,6 @@ import attrs
 
 from raftviz.files.document_kind import is_assignment_page
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import ENDING, read_plan, read_plan_bytes
-from raftviz.teaching.classes.embedded_files import embedded_lesson
-from raftviz.teaching.classes.plan_check import check_lesson_or_plan
-from raftviz.teaching.classes.slides import stop_faults
 from raftviz.teaching.homework.assignment import AssignmentItem, read_assignment
 from raftviz.teaching.homework.own_question import question_lesson, question_of
 from raftviz.teaching.lessons.authoring.checker import check_lesson
@@ -19,6 +15,10 @@ from raftviz.teaching.lessons.final_test.links import is_test_link
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonSource, LessonText
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.slides.class_plan import ENDING, read_plan, read_plan_bytes
+from raftviz.teaching.slides.embedded_files import embedded_lesson
+from raftviz.teaching.slides.plan_check import check_lesson_or_plan
+from raftviz.teaching.slides.preparation import stop_faults
 
 
 def check_with_homework(

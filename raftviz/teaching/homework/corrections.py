@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator
 import attrs
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import points_text, read_plan
 from raftviz.teaching.homework.assignment import FORMER_VERSION, Assignment, read_assignment
 from raftviz.teaching.homework.item_versions import (
     AssignmentVersion,
@@ -15,6 +14,7 @@ from raftviz.teaching.homework.item_versions import (
 )
 from raftviz.teaching.homework.work_matching import former_versions, version_of
 from raftviz.teaching.lessons.parsing.outline import front_matter_lines
+from raftviz.teaching.slides.class_plan import points_text, read_plan
 
 _STAY_VALID = "Students keep their work, and you can still grade their files with this version."
 _EMPTY = "this item won't have a score until you enter one."

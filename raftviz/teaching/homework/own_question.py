@@ -12,13 +12,6 @@ from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import ordinal
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.slide_runs import (
-    parse_slide_question,
-    question_directive,
-    question_in,
-    reading_slide_run,
-)
 from raftviz.teaching.lessons.authoring.recorded_actions import RecordedActions, RecordError
 from raftviz.teaching.lessons.authoring.templates import start_of
 from raftviz.teaching.lessons.markup.escapes import escaped, one_line, unescaped
@@ -31,6 +24,13 @@ from raftviz.teaching.lessons.parsing.question_parser import ALWAYS
 from raftviz.teaching.lessons.parsing.rewording import without_was
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.slide_runs import (
+    parse_slide_question,
+    question_directive,
+    question_in,
+    reading_slide_run,
+)
 
 
 @attrs.frozen

@@ -7,17 +7,17 @@ import attrs
 
 from raftviz.files import scenario_files
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import POOL, QUESTIONS, ClassPlan, Slide
-from raftviz.teaching.classes.embedded_files import homework_lesson, is_of_raftviz
-from raftviz.teaching.classes.lesson_copies import lesson_files, with_lesson, with_lessons
-from raftviz.teaching.classes.slide_runs import SETTINGS, moment_directive, own_scenario
-from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.lessons.final_test.generator import final_test, prepare_questions
 from raftviz.teaching.lessons.final_test.links import is_test_link, link_of, read_link
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.slides.class_plan import POOL, QUESTIONS, ClassPlan, Slide
+from raftviz.teaching.slides.embedded_files import homework_lesson, is_of_raftviz
+from raftviz.teaching.slides.lesson_copies import lesson_files, with_lesson, with_lessons
+from raftviz.teaching.slides.slide_runs import SETTINGS, moment_directive, own_scenario
+from raftviz.teaching.slides.stop_choices import read_choices
 
 
 def packed(

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from raftviz.files.output_file import OutputFile, OutputKind
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
+from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 
 
 def page_output(path: Path, ids: Collection[str], inputs: Sequence[Path] = ()) -> OutputFile:

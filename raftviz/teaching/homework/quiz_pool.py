@@ -11,7 +11,6 @@ from hashlib import blake2b
 import attrs
 
 from raftviz.system.packed_files import pack_base64, unpack_base64
-from raftviz.teaching.classes.class_plan import Slide
 from raftviz.teaching.lessons.final_test.links import link_of, read_link
 from raftviz.teaching.lessons.library.source import (
     GeneratedLesson,
@@ -25,6 +24,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
     name_of_test,
 )
 from raftviz.teaching.lessons.parsing.parser import MAX_SIZE
+from raftviz.teaching.slides.class_plan import Slide
 
 POOL_SIZE = 50
 """How many tests a new pool gets. Two students then have the same test with a probability of 2%."""

@@ -25,8 +25,8 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTICE, TEACH
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.ui.home.lesson_sheets import LessonSheets

@@ -9,8 +9,8 @@ from PySide6.QtWidgets import QWidget
 from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in
+from raftviz.teaching.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.sizes import CAPTION_PX
 from raftviz.ui.base.widgets.layouts import add_items, column_layout, row_layout
@@ -18,7 +18,7 @@ from raftviz.ui.home.entrances import CLASSES, ENTRANCES, MORE, TEACH
 from raftviz.ui.home.job_sheets import command_tile
 from raftviz.ui.home.sheet import HomeRequests, HomeSheet, shortened, text_button
 from raftviz.ui.home.tiles import GAP, Tile, TileGrid, heading_label, note_label
-from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 PLANS = {
     "raft-in-ten-minutes": ("Raft in ten minutes", "A write, a crash, and a partition."),
@@ -103,7 +103,7 @@ def _plan_in(path: Path) -> ClassPlan:
 
 def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
     """Open a file. An assignment opens for editing, unless it is a page or the user's own homework."""
-    from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog  # noqa: PLC0415 - rarely needed
+    from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog  # noqa: PLC0415 - rarely needed
 
     is_homework = is_assignment_page(path) or str(path) == context.preferences.homework
     if not is_homework and _plan_in(path).has_points:
@@ -115,12 +115,12 @@ def _open(context: AppContext, wanted: HomeRequests, path: Path) -> None:
 
 
 def _begin_with_deck(context: AppContext) -> None:
-    from raftviz.ui.teaching.classes.deck_import import ask_for_decks  # noqa: PLC0415 - rarely needed
+    from raftviz.ui.teaching.slides.deck_import import ask_for_decks  # noqa: PLC0415 - rarely needed
 
     ask_for_decks(context)
 
 
 def _begin_plan(context: AppContext) -> None:
-    from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog  # noqa: PLC0415 - rarely needed
+    from raftviz.ui.teaching.slides.slide_forms import TextSlideDialog  # noqa: PLC0415 - rarely needed
 
     context.open_dialog(TextSlideDialog(context, Slide(2, ""), context.get(ClassPlans).begin))

@@ -19,8 +19,8 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.home.controller import HomeController
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 LESSON_KEYS = (
     "Press Tab to reach the servers and their buttons. Moving to a server selects it, just like a click. "

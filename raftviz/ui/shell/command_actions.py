@@ -10,7 +10,7 @@ from raftviz.ui.base.widgets import plain_text as plain
 from raftviz.ui.shell.altgr_keys import AltGrKeys
 from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
-from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _CONDITIONAL = [c for c in COMMANDS if c.can is not always or c.says or c.checked or c.acts]
 """The commands whose menu entries can be disabled, have a check mark, or change their text."""

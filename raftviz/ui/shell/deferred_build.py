@@ -20,7 +20,7 @@ MODULES = tuple(
         "stage.ring.commands",
         "panels.compare.controller",
         "teaching.lessons.control.controller",
-        "teaching.classes.plans",
+        "teaching.slides.plans",
         "teaching.homework.controller",
         "teaching.home.controller",
         "shell.panel_table",

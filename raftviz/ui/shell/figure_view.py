@@ -8,7 +8,7 @@ from PySide6.QtGui import QColor, QMouseEvent, QPainter, QPaintEvent
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.selection import Picked, PickedServer
 from raftviz.core.session.staged_diagram import diagram_of
-from raftviz.teaching.classes.stop_pages import longest_log
+from raftviz.teaching.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.geometry import Box
@@ -16,8 +16,8 @@ from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.frame import still_frame
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.export.figure_painter import paint_figure
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _MARGIN = 16
 

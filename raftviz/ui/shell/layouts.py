@@ -24,8 +24,8 @@ from raftviz.ui.shell.place_sizes import PlaceSizes
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.presenter.talk_keys import TalkKeys
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun

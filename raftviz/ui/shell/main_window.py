@@ -123,12 +123,12 @@ class MainWindow(WindowParts):
         from raftviz.ui.shell.layouts import Layouts
         from raftviz.ui.shell.presenter.command_feedback import CommandFeedback
         from raftviz.ui.shell.run_limit import RunLimit
-        from raftviz.ui.teaching.classes.commands import restore_draft
-        from raftviz.ui.teaching.classes.plans import ClassPlans
         from raftviz.ui.teaching.homework.controller import HomeworkController
         from raftviz.ui.teaching.lessons.control.controller import LessonController
         from raftviz.ui.teaching.lessons.menus.students import Students
         from raftviz.ui.teaching.lessons.writing.action_recorder import ActionRecorder
+        from raftviz.ui.teaching.slides.commands import restore_draft
+        from raftviz.ui.teaching.slides.plans import ClassPlans
         from raftviz.ui.teaching.write_raft.controller import LabController
         from raftviz.ui.tools.live.controller import LiveController
 
@@ -167,8 +167,8 @@ class MainWindow(WindowParts):
     def _connect_controllers(self) -> None:
         """Connect the signals with which one feature asks for another, which it must not import."""
         from raftviz.ui.panels.selection.commands import open_position
-        from raftviz.ui.teaching.classes.commands import list_slides
         from raftviz.ui.teaching.exams.commands import show_exam
+        from raftviz.ui.teaching.slides.commands import list_slides
 
         self.command_actions["recent"].setMenu(self.recent)
         for signal in (
@@ -231,7 +231,7 @@ class MainWindow(WindowParts):
         PollPicture(self.context, self.places.stage_frame)
 
     def _add_decks(self, names: list[str]) -> None:
-        from raftviz.ui.teaching.classes.deck_import import add_decks
+        from raftviz.ui.teaching.slides.deck_import import add_decks
 
         add_decks(self.context, names)
 

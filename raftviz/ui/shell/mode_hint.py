@@ -8,8 +8,8 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 HOW_TO_COMPARE = "Press = to compare the two branches."
 

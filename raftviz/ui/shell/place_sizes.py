@@ -11,8 +11,8 @@ from raftviz.ui.base.session.arrangement import Place, WindowMode
 from raftviz.ui.base.widgets.place_frame import GAP
 from raftviz.ui.shell.places import Splitter
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _COLUMN, _WIDE_COLUMN = (276, 0.2, 370), (340, 0.3, 560)
 """The width of the side column at normal text size: with the selection on top, and otherwise.

@@ -14,8 +14,8 @@ from raftviz.ui.base.activities import Activities
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import Answer
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 
 EVENT_LIMIT = 300_000

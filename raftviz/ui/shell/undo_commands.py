@@ -2,9 +2,9 @@
 
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
-from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.slide_history import SlideHistory
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.slide_history import SlideHistory
 
 
 def _slides(context: AppContext, *, redo: bool = False) -> SlideHistory | None:

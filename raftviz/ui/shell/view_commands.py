@@ -22,8 +22,8 @@ from raftviz.ui.shell.settings_dialog import SettingsDialog
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.timeline.widget import TimelineView
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 from raftviz.version import version
 
 

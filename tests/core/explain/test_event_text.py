@@ -1,7 +1,7 @@
 """The words for a message name its sender once."""
 
 from raftviz.core.explain.wordings.event_text import flight_words
-from tests.teaching.classes.played_stories import played
+from tests.teaching.slides.played_stories import played
 
 
 def test_a_booking_names_its_passenger_once():

@@ -11,7 +11,7 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.files.session_file import as_saved
 from tests.core.session.sample_runs import played, shipped
-from tests.teaching.classes.prepared_slides import slide_run
+from tests.teaching.slides.prepared_slides import slide_run
 
 STORY = """raft 1
 cluster 3 seed=1

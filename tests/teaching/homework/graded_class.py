@@ -8,13 +8,13 @@ import attrs
 
 from raftviz.benchmarks.simulated_class import simulated_work
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import ClassPlan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.gradebook import Gradebook
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.packing import drawing_pools
 from raftviz.teaching.homework.submission import Submission, submission_bytes
 from raftviz.teaching.lessons.model.evidence import Evidence
+from raftviz.teaching.slides.class_plan import ClassPlan
 
 HEAD = "---\ntitle: Week 1\n---\n\n"
 PLAN = f"{HEAD}- 6 points: [Crash](lesson:a-leader-falls)\n"

@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.homework.packing import packed
@@ -11,6 +10,7 @@ from raftviz.teaching.homework.work_matching import carry_over
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import HEAD, assignment, with_pools
 
 THREE, FOUR, FIVE = "  - [x] Three\n", "  - [ ] Four\n", "  - [ ] Five\n"

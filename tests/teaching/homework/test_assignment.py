@@ -6,14 +6,14 @@ from pathlib import Path
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import Slide, read_plan
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem, read_assignment
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.homework.own_question import WrittenAnswer, WrittenQuestion
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.class_plan import Slide, read_plan
+from raftviz.teaching.slides.preparation import preparing
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 
 TOP = "---\ntitle: Week 1\n---\n"

@@ -13,7 +13,6 @@ import pytest
 from raftviz import resources
 from raftviz.compat import ARCHIVE
 from raftviz.compat.archived_lessons import first_edition
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.gradebook import ProblemCause
 from raftviz.teaching.homework.hand_in import evidence_of, submission_of
@@ -26,6 +25,7 @@ from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressC
 from raftviz.teaching.lessons.parsing import editions
 from raftviz.teaching.lessons.parsing.editions import edition_of, marked_as_copy
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import PLAN, assignment, grade, hand_in, submission, work
 from tests.teaching.lessons.progress.student import Student
 

@@ -9,7 +9,6 @@ from pathlib import Path
 import attrs
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.hand_in import evidence_of, submission_of, write_submission
 from raftviz.teaching.homework.packing import packed
@@ -25,6 +24,7 @@ from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.progress.evidence_replay import ReplayResult, replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from raftviz.teaching.lessons.running.challenge import solution_text
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.lessons.progress.student import Student, results
 from tests.teaching.lessons.sample_lessons import make_version_4
 

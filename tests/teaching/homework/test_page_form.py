@@ -4,7 +4,6 @@ import attrs
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.corrections import correction_of
 from raftviz.teaching.homework.gradebook import Score
 from raftviz.teaching.homework.hand_in import submission_with
@@ -19,6 +18,7 @@ from raftviz.teaching.lessons.model.evidence import (
     TimedAction,
     is_task_id,
 )
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import (
     HEAD,
     PLAN,

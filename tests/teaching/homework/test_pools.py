@@ -9,8 +9,6 @@ import pytest
 
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.example_tests import with_example_test
 from raftviz.teaching.homework.assignment import PAGE_VARIANTS, read_assignment
 from raftviz.teaching.homework.assignment_check import check_with_homework, homework_warnings
 from raftviz.teaching.homework.hand_in import submission_with
@@ -22,6 +20,8 @@ from raftviz.teaching.lessons.library import catalog
 from raftviz.teaching.lessons.library.source import GeneratedLesson, LessonNotFoundError
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS, name_of_test
 from raftviz.teaching.lessons.parsing.editions import work_keys
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.example_tests import with_example_test
 from tests.teaching.homework.graded_class import HEAD, assignment, work
 from tests.teaching.homework.page_items import page_items
 

@@ -8,14 +8,14 @@ from raftviz.core.sim.details import DETAIL_TITLES, LEVELS, USUAL_DETAILS
 from raftviz.core.sim.staging import Staging
 from raftviz.files.startup_document import open_session
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
 from raftviz.teaching.lessons.sharing.shared_run import shared_session, shared_step
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.prepared_slide import SlideError
+from raftviz.teaching.slides.stop_pages import stop_pages
 from tests.teaching.lessons.lesson_steps import result
 
 BASIC, NORMAL, FULL = LEVELS

@@ -2,9 +2,9 @@
 
 import pytest
 
-from raftviz.teaching.classes.plan_check import check_plan
 from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.slides.plan_check import check_plan
 
 HEAD = "---\ntitle: A\n---\n\n"
 

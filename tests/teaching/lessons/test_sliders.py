@@ -6,11 +6,6 @@ import pytest
 
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.plan_check import check_plan
-from raftviz.teaching.classes.slide_text import slide_text
-from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.slider_checks import MET_AT_START
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence
@@ -21,6 +16,11 @@ from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.slider_goals import NO_SOLUTION, meets_goal
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.plan_check import check_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.slide_text import slide_text
+from raftviz.teaching.slides.stop_pages import stop_pages
 from raftviz.tools.experiments import studies
 from tests.teaching.lessons.progress.student import after_restart
 from tests.teaching.lessons.slider_lessons import GOAL, LINE, STUDY, lesson_text, plan_text

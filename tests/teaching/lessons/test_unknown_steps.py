@@ -3,9 +3,9 @@
 import pytest
 
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
 from tests.teaching.lessons.sample_lessons import HEAD
 
 DATA = (HEAD + "# First\n\nA text.\n\n# The end {#summary #former}\n\nA text.\n").encode()

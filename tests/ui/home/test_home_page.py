@@ -18,8 +18,8 @@ from raftviz.ui.home.teacher_sheets import PLANS
 from raftviz.ui.home.tiles import Tile
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
 from raftviz.ui.shell.command_table import COMMANDS
-from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
-from raftviz.ui.teaching.classes.slide_forms import TextSlideDialog
+from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
+from raftviz.ui.teaching.slides.slide_forms import TextSlideDialog
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 

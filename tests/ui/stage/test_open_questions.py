@@ -16,9 +16,6 @@ from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.prepared_slide import PreparedSlide
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.homework.own_question import question_lesson
 from raftviz.teaching.lessons.final_test.generator import final_test
 from raftviz.teaching.lessons.final_test.question import RoundQuestion
@@ -30,6 +27,9 @@ from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.prepared_slide import PreparedSlide
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for

@@ -14,9 +14,9 @@ from raftviz.core.sim.details import USUAL_DETAILS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import Slide, read_plan
-from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.classes.stop_pages import longest_log
+from raftviz.teaching.slides.class_plan import Slide, read_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.stop_pages import longest_log
 from raftviz.ui.base.theme.geometry import text_width
 from raftviz.ui.base.theme.theme import PROJECTOR
 from raftviz.ui.stage.logs.grid import LogsRoom
@@ -30,10 +30,10 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.model.tallies import tallies_at
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.classes.reserved_rooms import ReservedRooms
+from raftviz.ui.teaching.slides.reserved_rooms import ReservedRooms
 from tests.core.session.sample_runs import played
 from tests.core.sim.whiteboards import COMMITTED, board
-from tests.teaching.classes.ready_classes import titled
+from tests.teaching.slides.ready_classes import titled
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 

@@ -31,9 +31,9 @@ from raftviz.ui.home.controller import HomeController
 from raftviz.ui.shell.hidden_answers import why_verdict_waits
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.another_rule import has_stage, story_of_change
-from raftviz.ui.teaching.classes.what_if.detours import Detours
+from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.what_if.another_rule import has_stage, story_of_change
+from raftviz.ui.teaching.slides.what_if.detours import Detours
 from raftviz.ui.tools.experiments.study_page import StudyPage
 
 NO_CLUSTER = "There's no cluster on this slide to experiment with."

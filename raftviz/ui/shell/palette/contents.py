@@ -38,13 +38,13 @@ from raftviz.ui.home.controller import HomeController
 from raftviz.ui.panels.rules.commands import open_rules
 from raftviz.ui.shell.command_search import SLIDES
 from raftviz.ui.shell.hidden_answers import is_question_open
-from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.what_if.offer import WhatIfOffer
 
 if TYPE_CHECKING:
-    from raftviz.ui.teaching.classes.what_if.detours import Detours
+    from raftviz.ui.teaching.slides.what_if.detours import Detours
 
 
 def command_article(command: WindowCommand) -> Article:
@@ -66,7 +66,7 @@ def with_offers(commands: Iterable[WindowCommand], context: AppContext) -> dict[
             )
     plans = context.get(ClassPlans)
     if plans.is_presenting:
-        from raftviz.ui.teaching.classes.what_if.slide_offers import slide_offers
+        from raftviz.ui.teaching.slides.what_if.slide_offers import slide_offers
 
         found |= {slide.title: _slide_command(slide) for slide in slide_offers(plans)}
     return found
@@ -180,7 +180,7 @@ def _show_scenario(context: AppContext) -> None:
 
 def _open_change(context: AppContext, change: str) -> None:
     if detours := _detours(context):
-        from raftviz.ui.teaching.classes.what_if.another_rule import show_change
+        from raftviz.ui.teaching.slides.what_if.another_rule import show_change
 
         detours.pause_for_choice()
         show_change(detours, change)

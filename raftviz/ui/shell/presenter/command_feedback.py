@@ -22,8 +22,8 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, obstacle_of
 from raftviz.ui.base.widgets.saved_file_buttons import SAVED
 from raftviz.ui.shell.presenter.mode import PresenterMode
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 NO_CLUSTER = "“{}” needs a slide with a cluster."
 NO_CHANGE = "“{}” doesn't change anything on screen right now."
@@ -81,7 +81,7 @@ class CommandFeedback(QObject):
 
     def _offer_rules(self) -> bool:
         """Let the teacher choose another rule. Return False if the slide cannot show one."""
-        from raftviz.ui.teaching.classes.what_if import another_rule  # noqa: PLC0415 - rarely needed
+        from raftviz.ui.teaching.slides.what_if import another_rule  # noqa: PLC0415 - rarely needed
 
         show = self._plans.show
         if show is None or not another_rule.has_stage(show):

@@ -9,8 +9,8 @@ from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _SCALE = 1.5
 """The buttons are as large as the sentence above them."""

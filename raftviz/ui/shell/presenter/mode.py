@@ -23,12 +23,12 @@ from raftviz.ui.shell.presenter.key_prompt import KeyPrompt
 from raftviz.ui.shell.presenter.overlays import BlankScreen, SpeakerNotes, Spotlight, TitleCard
 from raftviz.ui.shell.presenter.stray_keys import StrayKeys
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.ui.shell.presenter.pen import Pen
-    from raftviz.ui.teaching.classes.console import Console
+    from raftviz.ui.teaching.slides.console import Console
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -268,7 +268,7 @@ class PresenterMode(QObject):
         if self._plans.show is None or len(screens) < 2:
             fill(window, window.screen() if window.screen() in screens else screens[0])
             return
-        from raftviz.ui.teaching.classes.console import Console
+        from raftviz.ui.teaching.slides.console import Console
 
         projector = next(
             (screen for screen in screens if screen.name() == self._projector), screens[1]

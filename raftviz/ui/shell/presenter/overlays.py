@@ -13,8 +13,8 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
 from raftviz.ui.base.widgets.plain_text import set_html, set_plain
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
@@ -157,7 +157,7 @@ class SpeakerNotes(QLabel):
     def update_text(self) -> None:
         """Show the speaker notes of the current lesson step, or the note of the last bookmark."""
         from raftviz.ui.base.widgets.markdown import rich_text
-        from raftviz.ui.teaching.classes.console import note_of
+        from raftviz.ui.teaching.slides.console import note_of
 
         context = self._window.context
         plans, lessons = context.get(ClassPlans), context.get(LessonController)

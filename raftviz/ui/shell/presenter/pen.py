@@ -24,8 +24,8 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 from raftviz.ui.stage.ring.widget import ClusterCanvas
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _INK = "#e6007e"
 """Stands out on white and on black. Red would mean harm, and blue a selection."""

@@ -8,8 +8,8 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
-from raftviz.ui.teaching.classes.picture_view import PictureView
-from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.slides.picture_view import PictureView
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 
 class PictureCover(Overlay):

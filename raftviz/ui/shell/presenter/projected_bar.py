@@ -6,11 +6,11 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.presenter.key_prompt import KeyPrompt
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
-from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar
-from raftviz.ui.teaching.classes.what_if.choice_card import ChoiceCard
-from raftviz.ui.teaching.classes.what_if.message_fields import MessageFields, field_cells
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.what_if.bar import WhatIfBar
+from raftviz.ui.teaching.slides.what_if.choice_card import ChoiceCard
+from raftviz.ui.teaching.slides.what_if.message_fields import MessageFields, field_cells
 
 _FIELDS_HEIGHT = 1.6
 """The height of a message's fields, in lines of buttons."""

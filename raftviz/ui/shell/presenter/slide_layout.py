@@ -6,8 +6,8 @@ import attrs
 from PySide6.QtCore import QEvent, QObject
 
 from raftviz.core.explain.captions.caption import Caption
-from raftviz.teaching.classes.prepared_slide import PreparedSlide, Stop
-from raftviz.teaching.classes.slide_text import (
+from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.slides.slide_text import (
     CAPTION_SCALE,
     SlideFrame,
     SlideText,
@@ -15,13 +15,13 @@ from raftviz.teaching.classes.slide_text import (
     slide_text,
     step_number,
 )
-from raftviz.teaching.classes.stop_pages import longest_log
+from raftviz.teaching.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.shell.presenter.overlays import TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _WIDTH, _HEIGHT = 1280, 720
 """On a larger screen, everything grows, because the wall of the hall has the same size."""

@@ -18,11 +18,11 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.number_input import is_text_field
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.shell.window_parts import WindowParts
-from raftviz.ui.teaching.classes.plans import ClassPlans
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
-    from raftviz.ui.teaching.classes.slide_show import SlideShow
     from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
+    from raftviz.ui.teaching.slides.slide_show import SlideShow
 
 RUNNING = "The presentation is already running."
 SLIDER_AT_END = "The slider won't go any further. Press again to leave it."
@@ -93,7 +93,7 @@ class TalkKeys(QObject):
             return None
         if is_text_field(QApplication.focusWidget() or widget) or presenter.blank.isVisible():
             return None
-        from raftviz.ui.teaching.classes.what_if.bar import WhatIfBar  # noqa: PLC0415 - rarely needed
+        from raftviz.ui.teaching.slides.what_if.bar import WhatIfBar  # noqa: PLC0415 - rarely needed
 
         for bar in (presenter.console or self._window).findChildren(WhatIfBar):
             if effect := bar.effect_of(event):

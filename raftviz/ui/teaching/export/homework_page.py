@@ -14,7 +14,6 @@ from raftviz.core.reference.glossary import GLOSSARY, plain_meaning
 from raftviz.core.sim.needs import Need
 from raftviz.files import page_file
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import (
     PAGE_FILE_RULE,
     PAGE_RULES,
@@ -45,6 +44,7 @@ from raftviz.teaching.lessons.sharing.page_passages import (
 )
 from raftviz.teaching.lessons.sharing.part_pictures import part_pictures
 from raftviz.teaching.lessons.sharing.shared_run import block_text
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.teaching.export.drawings import Drawings
 from raftviz.ui.teaching.export.fix_pictures import prepared_fix
 from raftviz.ui.teaching.export.homework_questions import HomeworkQuestions, tapped_answers

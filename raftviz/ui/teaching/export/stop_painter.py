@@ -13,8 +13,8 @@ from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
 from PySide6.QtGui import QColor, QFont, QImage, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
-from raftviz.teaching.classes.prepared_slide import ExportedPicture
-from raftviz.teaching.classes.stop_pages import StopPage
+from raftviz.teaching.slides.prepared_slide import ExportedPicture
+from raftviz.teaching.slides.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
 from raftviz.ui.base.qt.svg_file import painted_text
 from raftviz.ui.base.theme.chart_style import Style

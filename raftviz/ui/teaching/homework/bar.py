@@ -11,9 +11,9 @@ from raftviz.ui.base.widgets.buttons import link_button, push_button
 from raftviz.ui.base.widgets.labels import ElidedLabel
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import literal
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.menus.students import Students, visible_name
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 _NAME_PX = 200
 

@@ -18,12 +18,12 @@ from raftviz.teaching.lessons.progress.student_progress import is_unnamed
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.bar import HomeworkBar
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem, open_steps
 from raftviz.ui.teaching.lessons.control.losses import Loss
 from raftviz.ui.teaching.lessons.menus.students import Students
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
@@ -66,7 +66,7 @@ class HomeworkController(QObject):
 
     def open_plan(self, name: str) -> None:
         """Open a class plan as homework if it has points. Otherwise, show its slides."""
-        from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
+        from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 
         try:
             has_points = read_plan(read_plan_bytes(Path(name))).has_points
@@ -83,8 +83,8 @@ class HomeworkController(QObject):
 
     def _read(self, path: Path) -> bool:
         """Make this file the open assignment. If it has an error, say so and return False."""
-        from raftviz.teaching.classes.class_plan import read_plan_bytes
         from raftviz.teaching.homework.assignment import read_assignment
+        from raftviz.teaching.slides.class_plan import read_plan_bytes
 
         was_at_stake = self._lessons.hides_solutions
         try:
@@ -138,8 +138,8 @@ class HomeworkController(QObject):
     def _open_assignment(self) -> "Assignment | None":
         """Return the open assignment. After a restart, read its file."""
         if self.assignment is None and self._preferences.homework:
-            from raftviz.teaching.classes.class_plan import read_plan_bytes
             from raftviz.teaching.homework.assignment import read_assignment
+            from raftviz.teaching.slides.class_plan import read_plan_bytes
 
             try:
                 self.assignment = read_assignment(read_plan_bytes(Path(self._preferences.homework)))
@@ -417,7 +417,7 @@ class HomeworkController(QObject):
 
 def _title_of(path: Path) -> str:
     """Return the title of an assignment. If its file has an error, return the name of the file."""
-    from raftviz.teaching.classes.class_plan import read_plan, read_plan_bytes
+    from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 
     try:
         return read_plan(read_plan_bytes(path)).title or path.name

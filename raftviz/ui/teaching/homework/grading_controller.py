@@ -16,11 +16,11 @@ from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework.bar import RunBar
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.grading_job import GivenFiles, GradingJob
+from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
 
 
 class GradingController(QObject):

@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QFileDialog
 from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.teaching.classes.class_plan import ENDING
 from raftviz.teaching.homework.assignment import ItemKind
 from raftviz.teaching.homework.submission import SUFFIX
+from raftviz.teaching.slides.class_plan import ENDING
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import link_button, push_button
@@ -19,9 +19,9 @@ from raftviz.ui.base.widgets.dialog import ScrollingDialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.homework.file_choosers import FileDrops, Take, ask_for_files
 from raftviz.ui.teaching.homework.grading_job import ROSTER_KINDS, GivenFiles, GradingJob
+from raftviz.ui.teaching.slides.plans import ClassPlans
 
 
 class GradingDialog(ScrollingDialog):

@@ -11,7 +11,6 @@ from raftviz.files.scenario_files import path_exists
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
-from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import (
     changes_path,
@@ -34,6 +33,7 @@ from raftviz.teaching.homework.gradebook import (
 )
 from raftviz.teaching.homework.grading import Replays, grade_files
 from raftviz.teaching.homework.roster import Roster, is_roster, read_roster
+from raftviz.teaching.slides.class_plan import read_plan_bytes
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.widgets.plain_text import as_sentence
 

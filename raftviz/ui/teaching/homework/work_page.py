@@ -7,12 +7,12 @@ from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QPushButton, QWidget
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import ENDING
 from raftviz.teaching.homework.assignment import AssignmentItem
 from raftviz.teaching.homework.grade_table import empty_total_reason
 from raftviz.teaching.homework.gradebook import Gradebook, GradeRow
 from raftviz.teaching.homework.student_work import AnsweredQuestion, ItemWork, TaskRun, work_on
 from raftviz.teaching.lessons.library.source import LessonNotFoundError
+from raftviz.teaching.slides.class_plan import ENDING
 from raftviz.ui.base.files.controller import nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font

@@ -2,7 +2,6 @@
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.lessons.final_test.generator import final_test
@@ -21,6 +20,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.rounds.topics import SUBJECTS
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import HEAD, assignment, submission, with_pools, work
 
 PRACTICE = f"{HEAD}- 6 points: [A](test:practice?topics=terms,commit&questions=3)\n"

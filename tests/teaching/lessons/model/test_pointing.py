@@ -4,7 +4,6 @@ import pytest
 
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.own_question import question_lesson
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.model.evidence import Evidence
@@ -18,10 +17,11 @@ from raftviz.teaching.lessons.running.answers import answer_words
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import solving_lesson
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from tests.teaching.classes.prepared_slides import prepared
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, MESSAGES, SERVERS
 from tests.teaching.lessons.progress.student import Student
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
+from tests.teaching.slides.prepared_slides import prepared
 
 WINNERS = 0b00111
 """S1, S2 and S3."""

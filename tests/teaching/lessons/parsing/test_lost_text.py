@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.lessons.parsing.parser import read_lesson
+from raftviz.teaching.slides.class_plan import read_plan
 
 HEAD = "---\ntitle: Week 2\n---\n"
 FIRST = "- 2 points: [Votes](exercise:may_vote)\n"

@@ -2,13 +2,13 @@
 
 from textwrap import indent
 
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.prepared_slide import PreparedSlide
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.parsing.parser import decode_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.classes.prepared_slides import prepared
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.prepared_slide import PreparedSlide
+from tests.teaching.slides.prepared_slides import prepared
 
 QUESTION = """```{predict} How many votes does a candidate need among nine servers?
 - [ ] 4 `because: Four is less than half.`

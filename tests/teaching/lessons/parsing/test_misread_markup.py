@@ -2,10 +2,10 @@
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import Slide, read_plan
-from raftviz.teaching.classes.plan_check import check_plan
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.slides.class_plan import Slide, read_plan
+from raftviz.teaching.slides.plan_check import check_plan
 from tests.teaching.lessons.sample_lessons import HEAD, lesson
 
 STEP = "\n# Count\n\nCount the votes.\n\n"

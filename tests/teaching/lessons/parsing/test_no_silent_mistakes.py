@@ -12,17 +12,17 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files import page_file
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes import class_plan
-from raftviz.teaching.classes.class_plan import ClassPlan, Slide, read_plan
-from raftviz.teaching.classes.plan_check import check_plan
-from raftviz.teaching.classes.prepared_slide import SlideError
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.assignment_check import check_with_homework
 from raftviz.teaching.homework.quiz_pool import pool_line
 from raftviz.teaching.lessons.model.blocks import ViewDirective
 from raftviz.teaching.lessons.parsing.directive import COLOR_CODES, Directive
 from raftviz.teaching.lessons.parsing.parser import _DIRECTIVES, read_lesson
+from raftviz.teaching.slides import class_plan
+from raftviz.teaching.slides.class_plan import ClassPlan, Slide, read_plan
+from raftviz.teaching.slides.plan_check import check_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.prepared_slide import SlideError
 
 LESSON = """---
 title: A test

@@ -3,14 +3,14 @@
 import pytest
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import Slide, read_plan
-from raftviz.teaching.classes.stop_choices import read_choices
 from raftviz.teaching.homework.item_versions import QuestionVersion
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import FrontMatter
 from raftviz.teaching.lessons.progress.evidence_replay import _value_of
+from raftviz.teaching.slides.class_plan import Slide, read_plan
+from raftviz.teaching.slides.stop_choices import read_choices
 from tests.teaching.lessons.sample_lessons import lesson, watching
 
 STEP = "# A\n\nText.\n\n"

@@ -5,7 +5,6 @@ import pytest
 from raftviz.core.explain.decisions import decision_text
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.own_question import WrittenQuestion
 from raftviz.teaching.homework.page_form import page_variants
@@ -17,6 +16,7 @@ from raftviz.teaching.lessons.parsing.question_lines import INDENTED_WAS
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.lessons.parsing.vote_lessons import VOTE, lesson_text
 
 FIRST = "{predict} How many?\n- [x] Two `because: Count.`\n- [ ] One"

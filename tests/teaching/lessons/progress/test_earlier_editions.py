@@ -10,7 +10,6 @@ import pytest
 from raftviz.compat import ARCHIVE
 from raftviz.compat.answers import archived_question
 from raftviz.compat.archived_lessons import ARCHIVED, archived_text
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.library.catalog import find_lesson, names_of, read_file
@@ -26,6 +25,7 @@ from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.practice.schedule import standings
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import make_version_4
 

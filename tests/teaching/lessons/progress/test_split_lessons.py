@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, names_of, read_file
 from raftviz.teaching.lessons.model.ids import LessonIds
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.preparation import preparing
 
 pytestmark = pytest.mark.usefixtures("first_edition_course")
 

@@ -9,8 +9,6 @@ from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.raft.server import role_name
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.authoring.checker import check_lesson
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.teaching.lessons.authoring.templates import decision_for
@@ -27,6 +25,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, shared_step
 from raftviz.teaching.rounds.round import draw_round
 from raftviz.teaching.rounds.topics import TOPICS
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.preparation import preparing
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 
 LESSON = lesson(REPAIR, REPAIR_HEAD)

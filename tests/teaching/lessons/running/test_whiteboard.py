@@ -9,15 +9,15 @@ from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.types import Crash, Whiteboard
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.stop_pages import stop_pages
 from tests.teaching.lessons.progress.student import Student, results
 from tests.teaching.lessons.running.sample_tasks import PATH
 

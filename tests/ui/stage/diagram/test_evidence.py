@@ -11,10 +11,10 @@ from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import shown_log
 from raftviz.raft.extensions.reasons import READ_LOCALLY
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slides import preparing
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
 from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramScope
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board
 from tests.course import shipped_course, shipped_lessons

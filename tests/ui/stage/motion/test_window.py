@@ -13,8 +13,8 @@ from raftviz.core.sim.units import ms
 from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.motion import gestures
 from tests.ui.stage.motion.watching import gestures_on
-from tests.ui.teaching.classes.class_votes import ask
-from tests.ui.teaching.classes.class_window import press
+from tests.ui.teaching.slides.class_votes import ask
+from tests.ui.teaching.slides.class_window import press
 from tests.ui.user import Person, SharedWindow, quiet_session
 
 pytestmark = pytest.mark.slow

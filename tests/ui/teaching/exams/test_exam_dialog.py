@@ -11,7 +11,7 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.exams.dialog import ExamDialog
 from raftviz.ui.teaching.exams.pages import local_paper
 from tests.teaching.exams.stored_exam import STORED
-from tests.ui.teaching.classes.class_window import person
+from tests.ui.teaching.slides.class_window import person
 from tests.ui.user import Person
 
 __all__ = ["person"]

@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.packing import packed
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 from tests.course import shipped_course
 from tests.teaching.homework.graded_class import with_pools

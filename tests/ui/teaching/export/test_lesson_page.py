@@ -11,8 +11,8 @@ from raftviz.ui.help.legend_model import TITLES
 from raftviz.ui.teaching.export.page_form import PageForm
 from tests.teaching.lessons.sample_lessons import lesson, watching
 from tests.ui.base.files.file_dialogs import choose_file
-from tests.ui.teaching.classes import class_window
 from tests.ui.teaching.export.pages import block_of, everything_in, write_page
+from tests.ui.teaching.slides import class_window
 from tests.ui.user import Person
 
 person = class_window.person

@@ -12,13 +12,13 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import BranchLabel
 from raftviz.files.trace_files import RecordingOpening
 from raftviz.system.generators import result_of
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.stop_choices import StopChoices
-from raftviz.teaching.classes.story_draft import reading_story
 from raftviz.teaching.lessons.parsing.directive import Directive
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.stop_choices import StopChoices
+from raftviz.teaching.slides.story_draft import reading_story
 from raftviz.ui.panels.history.branch_controller import BranchController
 from tests.files.session_files import written
-from tests.teaching.classes.played_stories import kept_text, story_of
+from tests.teaching.slides.played_stories import kept_text, story_of
 from tests.ui.teaching.export.pages import everything_in, session_of, whole, write_page
 from tests.ui.user import SharedWindow
 

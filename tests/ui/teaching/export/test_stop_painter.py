@@ -3,8 +3,8 @@
 import pytest
 from PySide6.QtCore import QSize
 
-from raftviz.teaching.classes.stop_pages import StopPage
 from raftviz.teaching.lessons.sharing.picture_pages import shown_page
+from raftviz.teaching.slides.stop_pages import StopPage
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs import painter
 from raftviz.ui.teaching.export.stop_painter import PAGE_SIZE, page_picture

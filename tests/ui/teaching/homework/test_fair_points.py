@@ -12,11 +12,11 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.ui.teaching.classes.console import note_of
-from raftviz.ui.teaching.classes.plans import ClassPlans
 from raftviz.ui.teaching.export.page_form import PageForm
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.questions.question_card import NO_MISTAKE
+from raftviz.ui.teaching.slides.console import note_of
+from raftviz.ui.teaching.slides.plans import ClassPlans
 from tests.ui.teaching.homework.homework_window import (
     correct,
     identify,

@@ -20,12 +20,12 @@ from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.progress.work_recorder import record_work
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework import grading_job
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.points_dialog import PointsDialog
 from raftviz.ui.teaching.homework.shared_id_dialog import SharedIdDialog
+from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
 from tests.teaching.homework.graded_class import HEAD, PLAN, assignment, hand_in, submission, work
 from tests.ui.teaching.homework.homework_window import cells, save_in, shown
 from tests.ui.user import Person, SharedWindow

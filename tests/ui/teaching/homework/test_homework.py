@@ -10,15 +10,15 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QFileDialog, QLabel, QProgressDialog
 from pytestqt.qtbot import QtBot
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.roster import TableForm
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.base.widgets import chunked_task
-from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.homework.controller import HomeworkController
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.identity_dialog import WhoDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
+from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
 from tests.ui.teaching.homework.homework_window import (
     ASSIGNMENT,
     answer,

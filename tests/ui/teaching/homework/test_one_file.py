@@ -13,20 +13,20 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.files import page_file
 from raftviz.files.document_kind import DocumentKind, kind_of_file
-from raftviz.teaching.classes import class_plan
-from raftviz.teaching.classes.class_plan import read_plan_bytes
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.homework.assignment import Assignment, read_assignment
 from raftviz.teaching.homework.changed_points import changes_path
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.homework.hand_in import submission_of
 from raftviz.teaching.lessons.model.evidence import Evidence
-from raftviz.ui.teaching.classes.assignment_dialog import AssignmentDialog
+from raftviz.teaching.slides import class_plan
+from raftviz.teaching.slides.class_plan import read_plan_bytes
 from raftviz.ui.teaching.export.homework_page import HomeworkPageExport
 from raftviz.ui.teaching.homework import grading_job
 from raftviz.ui.teaching.homework.grades_dialog import GradesDialog
 from raftviz.ui.teaching.homework.grading_dialog import GradingDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
+from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
 from tests.cli.command_line import raftviz
 from tests.teaching.homework.graded_class import HEAD, assignment, grade, hand_in, submission
 from tests.teaching.homework.sample_assignments import as_page

@@ -6,11 +6,11 @@ import pytest
 from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework import quiz_pool
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.grading import grade_files
 from raftviz.teaching.lessons.final_test import generator
+from raftviz.teaching.slides.class_plan import read_plan
 from tests.teaching.homework.graded_class import with_pools
 from tests.ui.teaching.homework.assignment_steps import do_steps, wait_for_list, window_of
 from tests.ui.teaching.homework.homework_window import (

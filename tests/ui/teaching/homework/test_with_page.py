@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.scenario.action_grammar import act_from_text
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.model.evidence import is_task_id
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.control.homework_step import first_tries
 from tests.teaching.homework.graded_class import HEAD

@@ -18,7 +18,6 @@ from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.classes.class_plan import read_plan
 from raftviz.teaching.homework.packing import packed
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.running.against_raft_offer import win_to_repeat
@@ -26,6 +25,7 @@ from raftviz.teaching.lessons.running.move_list import move_lines
 from raftviz.teaching.lessons.running.raft_attempt import RaftAttempt, can_keep_trying
 from raftviz.teaching.lessons.running.refusing_rules import refusing_rules
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import (
     AGAINST_RAFT,
     UNWINNABLE,

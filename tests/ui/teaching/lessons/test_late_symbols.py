@@ -15,9 +15,9 @@ from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from tests.course import shipped_lessons
-from tests.ui.teaching.classes.class_votes import ask
-from tests.ui.teaching.classes.class_window import press
 from tests.ui.teaching.lessons.late_symbols import AttentiveStudent, SymbolWatch, symbols_at
+from tests.ui.teaching.slides.class_votes import ask
+from tests.ui.teaching.slides.class_window import press
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow

@@ -9,14 +9,14 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.system.generators import result_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.class_plan import read_plan
-from raftviz.teaching.classes.slides import preparing
-from raftviz.teaching.classes.stop_pages import stop_pages
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.parsing.editions import edition_of
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.stop_pages import stop_pages
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.diagram.drawing.glyphs import sheet_drawing

@@ -1,6 +1,6 @@
 """The column beside the stage, with the text of a step and the buttons below it.
 
-``teaching.lessons.running`` introduces steps, blocks, tasks and passages, and ``teaching.classes`` slides and
+``teaching.lessons.running`` introduces steps, blocks, tasks and passages, and ``teaching.slides`` slides and
 stops. When the lesson advances, ``LessonPanel`` lets its page create new widgets for the blocks that the
 student may see. The page then sizes them for the room, which is the height left free. If it must still scroll,
 the open task stays in view. Clicks go to ``ui.teaching.lessons.control``, which changes the lesson again.

@@ -6,11 +6,11 @@ from html import escape
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
-from raftviz.teaching.classes.class_vote import case_vote_text
-from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.model.cases import MessageLine, brief_rule
 from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.running.step_progress import Poll
+from raftviz.teaching.slides.class_vote import case_vote_text
+from raftviz.teaching.slides.slide_text import SlideText
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout

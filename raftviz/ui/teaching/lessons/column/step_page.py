@@ -6,10 +6,10 @@ from PySide6.QtWidgets import QLabel, QWidget
 from shiboken6 import delete
 
 from raftviz.system.input_errors import ScriptError
-from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.slide_text import SlideText
 from raftviz.ui.base.qt.announcements import announce, visible_texts
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import is_reader_active, without_reader_events

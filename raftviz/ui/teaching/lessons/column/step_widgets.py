@@ -6,7 +6,6 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
-from raftviz.teaching.classes.slide_text import SlideText
 from raftviz.teaching.lessons.model.blocks import (
     Block,
     Bugfix,
@@ -34,6 +33,7 @@ from raftviz.teaching.lessons.running.slider_goals import meets_goal
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
+from raftviz.teaching.slides.slide_text import SlideText
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import LIGHT, Theme

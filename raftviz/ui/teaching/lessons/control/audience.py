@@ -5,9 +5,9 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 
 if TYPE_CHECKING:
-    from raftviz.teaching.classes.slide_text import SlideText
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.teaching.lessons.running.step_progress import Poll
+    from raftviz.teaching.slides.slide_text import SlideText
 
 
 class Audience(QObject):

@@ -5,9 +5,9 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.plurals import counted
-from raftviz.teaching.classes.what_if.after_attack import with_recovery
 from raftviz.teaching.lessons.running.attacks import Attack
 from raftviz.teaching.lessons.running.rule_trials import PlayedAttack, RuleOutcome, RuleTrial
+from raftviz.teaching.slides.what_if.after_attack import with_recovery
 from raftviz.ui.stage.model.cards.figures import still_table
 from raftviz.ui.stories.ending_diagrams import WITH_YOUR_RULE, scope_of
 from raftviz.ui.stories.session import ContinuationSession

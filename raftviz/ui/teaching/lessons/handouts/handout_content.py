@@ -22,9 +22,6 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import Viewpoint
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.plurals import counted
-from raftviz.teaching.classes.class_plan import Slide
-from raftviz.teaching.classes.prepared_slide import ExportedPicture
-from raftviz.teaching.classes.slide_pictures import ExportedSlide
 from raftviz.teaching.lessons.model.blocks import (
     Block,
     PlayedAction,
@@ -44,6 +41,9 @@ from raftviz.teaching.lessons.running.solution_walk import StepPart, solving_les
 from raftviz.teaching.lessons.running.step_diagrams import request_at
 from raftviz.teaching.lessons.sharing.key_moment import key_moments, start_moments
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, SharedRun
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.prepared_slide import ExportedPicture
+from raftviz.teaching.slides.slide_pictures import ExportedSlide
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import (
     CODE_LINES,
     LINE,

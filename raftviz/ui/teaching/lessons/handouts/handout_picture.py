@@ -13,7 +13,7 @@ from raftviz.core.explain.events.subject import argument_subject
 from raftviz.core.properties.properties import Violation
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.viewpoint import as_seen
-from raftviz.teaching.classes.prepared_slide import ExportedPicture
+from raftviz.teaching.slides.prepared_slide import ExportedPicture
 from raftviz.ui.base.qt.image_file import png_bytes
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.theme import LIGHT

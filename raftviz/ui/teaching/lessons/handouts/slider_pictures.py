@@ -6,8 +6,8 @@ from html import escape
 from PySide6.QtCore import QSize
 from PySide6.QtGui import QFont, QImage, QPainter
 
-from raftviz.teaching.classes.prepared_slide import ExportedPicture
 from raftviz.teaching.lessons.sharing.slider_texts import picture_name, result_text
+from raftviz.teaching.slides.prepared_slide import ExportedPicture
 from raftviz.tools.experiments.studies import Positions, SliderStudy
 from raftviz.tools.experiments.sweep import StudyResult, run_study
 from raftviz.ui.base.qt.image_file import png_bytes

@@ -8,8 +8,8 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QPushButton, QSizePolicy, QWidget
 
 from raftviz.system.plurals import counted
-from raftviz.teaching.classes.class_vote import wrong_vote
 from raftviz.teaching.lessons.running.step_progress import MOST_HANDS, Poll
+from raftviz.teaching.slides.class_vote import wrong_vote
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme

@@ -6,7 +6,6 @@ from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.core.explain.decisions.decision_text import answer_line
 from raftviz.core.sim.history import Moment
-from raftviz.teaching.classes.class_vote import GOES_ON, wrong_vote
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.paper_text import slide_question
 from raftviz.teaching.lessons.model.pointing import lettered_choices, marked_words, targets_of
@@ -16,6 +15,7 @@ from raftviz.teaching.lessons.running.answers import answer_prose, order_name
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, Poll
+from raftviz.teaching.slides.class_vote import GOES_ON, wrong_vote
 from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.session.picture_form import PictureForm
 from raftviz.ui.base.theme.theme import Theme

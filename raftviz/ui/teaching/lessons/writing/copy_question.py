@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
-from raftviz.teaching.classes.needed_files import FileCopy, names_text
+from raftviz.teaching.slides.needed_files import FileCopy, names_text
 
 
 def confirm_copies(

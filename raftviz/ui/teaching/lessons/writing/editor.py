@@ -18,9 +18,9 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import MAX_SIZE, decode_text
-from raftviz.teaching.classes.needed_files import FileCopy, copies_for_text
 from raftviz.teaching.lessons.authoring import templates
 from raftviz.teaching.lessons.authoring.remarks import Remarks, send_remarks
+from raftviz.teaching.slides.needed_files import FileCopy, copies_for_text
 from raftviz.tools.search.search_process import SearchFailed, SearchProcess
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.file_watcher import FileWatcher

@@ -13,10 +13,10 @@ from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.teaching.lessons.cards.boxes import MARK
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
 from tests.teaching.lessons.slider_lessons import lesson_text, plan_text
-from tests.ui.teaching.classes.class_window import press
 from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.export.pages import block_of, write_page
 from tests.ui.teaching.lessons.lesson_panel import earned, panel, reopen, words
+from tests.ui.teaching.slides.class_window import press
 from tests.ui.user import open_window
 
 pytestmark = pytest.mark.slow

@@ -1,0 +1,127 @@
+"""Present a run as a talk: each bookmark begins a chapter, which is a slide that shows the run itself."""
+
+from bisect import bisect_right
+from collections.abc import Generator, Sequence
+from itertools import pairwise
+
+import attrs
+
+from raftviz.core.session.bookmarks import Bookmark
+from raftviz.core.session.edits import bookmarks_on
+from raftviz.core.session.milestones import MilestoneKind
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.history import Moment
+from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING
+from raftviz.teaching.lessons.markup.markdown import as_markdown
+from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
+from raftviz.teaching.slides.slide_runs import SlideRun
+from raftviz.teaching.slides.stop_choices import StopChoices
+from raftviz.teaching.slides.story_outline import user_actions
+from raftviz.teaching.slides.story_steps import STEP_NAME, outlining, step_sentence
+
+_REPAIRS = MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE
+
+
+@attrs.frozen(eq=False, kw_only=True)
+class TalkChapter(Slide):
+    """The part of a run from ``start`` to ``end``. The run isn't copied, so it keeps its file and its undo stack."""
+
+    session: Session
+    start: Cursor
+    end: Cursor
+    captions: tuple[Stop, ...]
+    """The sentences that an author has written for this part. They replace the steps that raftviz would choose."""
+    opening: str
+    """The sentence at the start, or an empty text."""
+
+    @property
+    def content(self) -> tuple[str, ...]:
+        """Tells the chapters of a talk apart."""
+        return self.title, f"{self.start.count} to {self.end.count}"
+
+    def preparing(self) -> Generator[None, None, PreparedSlide]:
+        """Find the stops in small steps. The run doesn't move, because it may be showing another chapter."""
+        session, start = self.session, self.start
+        later = self.captions or [*map(self._stop_after, (yield from self._finding_counts()))]
+        first = Stop(start, sentence=self.opening or step_sentence(session, start))
+        slide = PreparedSlide(session, StopChoices(), None, SlideRun(session, start, self.end))
+        stops = enumerate((first, *later), 1)
+        slide.add(attrs.evolve(stop, name=f"story step {number}") for number, stop in stops)
+        return slide
+
+    def _finding_counts(self) -> Generator[None, None, list[int]]:
+        """Return the counts of each action and its results, and of what leads to a win or a repair."""
+        session, branch = self.session, self.end.branch
+        counts = sorted((yield from outlining(session, self.start, self.end)))
+        timeouts: dict[int, int] = {}
+        rejections: dict[int, int] = {}
+        cause_of_step: dict[int, int] = {}
+        for told in session.milestones.between(branch, self.start.count, self.end.count):
+            record, step = branch[told.number], bisect_right(counts, told.number)
+            server = record.part
+            if told.kind is MilestoneKind.CAMPAIGN:
+                timeouts[server] = told.number + 1
+            elif record.has(REJECT_MISSING, REJECT_MISMATCH):
+                rejections.setdefault(server, told.number + 1)
+            elif told.kind is MilestoneKind.WIN and server in timeouts:
+                cause_of_step[step] = timeouts.pop(server)
+            elif told.kind in _REPAIRS and server in rejections:
+                cause_of_step[step] = rejections.pop(server)
+        return sorted({*counts, *cause_of_step.values()})
+
+    def _stop_after(self, count: int) -> Stop:
+        cursor = Cursor(self.end.branch, count, self.end.branch.time_at(count))
+        return Stop(cursor, sentence=step_sentence(self.session, cursor))
+
+
+def chapters_of(session: Session) -> list[TalkChapter]:
+    """Return the chapters of the shown branch. What happens before the first one only sets up the cluster."""
+    branch = session.branch
+    marks = [mark for mark in bookmarks_on(session, branch) if not STEP_NAME.fullmatch(mark.name)]
+    if not marks:
+        return []
+    end = Cursor(branch, len(branch), session.end_of(branch))
+    notes = session.narration.notes(Moment(session.history, branch, end.count, int(end.time_us)))
+    captions = [
+        Stop(Cursor(branch, note.mark.count, note.mark.time_us), sentence=str(note.phrase))
+        for note in notes
+    ]
+    if captions and captions[0].cursor.count < marks[0].count:
+        marks.insert(0, Bookmark(branch, 0, branch.begins_us, session.title or "Introduction"))
+    starts = [Cursor(branch, mark.count, mark.time_us) for mark in marks]
+    if not captions and not session.is_on_whiteboard:
+        starts = [*map(_before_actions, starts, (0, *(mark.count for mark in marks)))]
+    chapters = []
+    for mark, (start, following) in zip(marks, pairwise((*starts, end)), strict=True):
+        # A caption at the next bookmark opens the next chapter.
+        limit = following.count + (following is end)
+        own = [stop for stop in captions if start.count <= stop.cursor.count < limit]
+        opening = own.pop(0).sentence if own and own[0].cursor.count == start.count else ""
+        note = as_markdown(mark.note) if mark.is_note_private else ""
+        chapter = TalkChapter(
+            0,
+            mark.name,
+            note,
+            session=session,
+            start=start,
+            end=following,
+            captions=tuple(own),
+            opening=opening or mark.public_note,
+        )
+        chapters.append(chapter)
+    return chapters
+
+
+def whole_talk(chapters: Sequence[TalkChapter]) -> TalkChapter:
+    """Return one chapter that spans all of them, so that they can share its layout."""
+    captions = tuple(caption for chapter in chapters for caption in chapter.captions)
+    return attrs.evolve(chapters[0], title="", end=chapters[-1].end, captions=captions)
+
+
+def _before_actions(start: Cursor, earliest: int) -> Cursor:
+    """Move a start before the actions of the same instant. People often crash a server first, and then name it."""
+    first = max(earliest, start.branch.count_at(int(start.time_us) - 1))
+    actions = user_actions(start.branch, first, start.count)
+    return attrs.evolve(start, count=min(actions, default=start.count))

@@ -1,0 +1,74 @@
+"""After its opening slide, the first class tells the story of one cluster."""
+
+import re
+from itertools import pairwise
+
+import pytest
+
+from raftviz.core.session.selection import PickedMessage
+from tests.teaching.slides.prepared_slides import prepared
+from tests.teaching.slides.ready_classes import CLASSES, slides_of, titled
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
+
+REPLAY = "Backup: A split vote"
+
+STORY = [slide for slide in slides_of(CLASSES[0])[1:] if slide.stops and slide.title != REPLAY]
+
+
+def servers_at(slide, branch, count):
+    """Return the role, term, vote and log of each server after a number of events."""
+    return [*map(facts_of, slide.session.history.state_at(branch, count).hosts.values())]
+
+
+def facts_of(host):
+    server = host.server
+    return host.is_up and type(server.role), server.current_term, server.voted_for, [*server.log]
+
+
+@pytest.mark.parametrize(("earlier", "later"), [*pairwise(STORY)], ids=lambda slide: slide.title)
+def test_a_slide_goes_on_where_the_previous_one_has_ended(earlier, later):
+    earlier, later = prepared(earlier), prepared(later)
+    end, start = earlier.stops[-1].cursor, later.stops[0].cursor
+    past = (servers_at(later, start.branch, count) for count in range(start.count + 1))
+    assert servers_at(earlier, end.branch, end.count) in past
+
+
+def moments_of(slide):
+    slide = prepared(slide)
+    for stop in slide.stops:
+        slide.restore(stop)
+        yield slide, stop, slide.session.moment
+
+
+def test_the_main_slides_show_the_fields_of_both_requests_and_their_responses():
+    shown = {
+        type(flight.message).__name__
+        for title in ("An election", "AppendEntries")
+        for slide, _, moment in moments_of(titled(title))
+        for flight in moment.state.flights.values()
+        if slide.selected == PickedMessage(flight.id)
+    }
+    assert shown == {
+        "RequestVoteRequest", "RequestVoteResponse", "AppendEntriesRequest", "AppendEntriesResponse",
+    }  # fmt: skip
+
+
+@pytest.mark.parametrize("title", ["The leader sends heartbeats", REPLAY])
+def test_the_timeouts_in_a_sentence_are_those_of_the_timers(title):
+    said, drawn = [], []
+    for _, stop, moment in moments_of(titled(title)):
+        for server, timeout_ms in re.findall(r"S(\d) drew (\d+) ms", stop.sentence):
+            host = moment.state.hosts[int(server)]
+            said.append(int(timeout_ms))
+            drawn.append(round((host.timer_us - host.timer_from_us) / 1000))
+    assert said == drawn != []
+
+
+def test_nothing_happens_during_the_summary():
+    assert len({stop.cursor.count for stop in prepared(titled("Summary: Four rules")).stops}) == 1
+
+
+@pytest.mark.parametrize("slide", STORY, ids=lambda slide: slide.title)
+def test_a_press_can_tell_the_stops_of_a_slide_apart(slide):
+    assert all(shown.current_stop is stop for shown, stop, _ in moments_of(slide))
