@@ -9,7 +9,7 @@ MOST_LINES = 45
 
 INTRODUCED = (
     "cli", "live", "raft",
-    "core.analysis", "core.explain.pages", "core.explain.wordings", "core.properties",
+    "core.analysis", "core.explain.pages", "core.explain.event_words", "core.properties",
     "core.recordings", "core.scenario", "core.session", "core.sim", "core.sim.actions",
     "teaching.slides", "teaching.homework", "teaching.lessons.parsing",
     "teaching.lessons.progress", "teaching.lessons.running",

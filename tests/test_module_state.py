@@ -20,7 +20,7 @@ ALLOWED = {
 
 # This code sees only simulations and clusters that raftviz has started. Their servers are S1, S2 and so on.
 WITHOUT_RECORDINGS = (
-    "core/explain/decisions/decision_text.py",
+    "core/explain/rule_checks/decision_text.py",
     "tools/consequences/",
     *(
         "core/sim/",
@@ -37,7 +37,7 @@ WITHOUT_RECORDINGS = (
     ),
     *(
         "ui/teaching/lessons/",
-        "ui/teaching/decisions/",
+        "ui/teaching/student_decisions/",
         "ui/stage/ring/planned_partition.py",
     ),
 )

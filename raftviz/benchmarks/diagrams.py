@@ -30,7 +30,7 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 
 _STAGE_SIZE, _WINDOW_SIZE = (850, 615), (1366, 768)
 """The room for the diagrams of a story, and the window that has this room."""

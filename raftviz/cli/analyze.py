@@ -10,7 +10,7 @@ from raftviz.cli.run_source import RunSource
 from raftviz.core.analysis.answers import PositionAnswers, answers_about, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.position_text import position_text, reading_remarks
-from raftviz.core.explain.wordings import answer_text
+from raftviz.core.explain.event_words import answer_text
 from raftviz.core.session.positions import origin_session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import NEVER

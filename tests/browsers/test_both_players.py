@@ -15,14 +15,14 @@ from raftviz.teaching.homework.scoring import score
 from raftviz.teaching.homework.submission import read_submission
 from raftviz.ui.base.widgets.answer_forms import AnswerForm, ListForm, NumberForm
 from raftviz.ui.base.widgets.buttons import WrappingButton
-from raftviz.ui.teaching.decisions.cards import VerdictCard
-from raftviz.ui.teaching.decisions.consequence_view import SKIP, ConsequenceView
 from raftviz.ui.teaching.homework.identity_dialog import IdentityDialog
 from raftviz.ui.teaching.homework.item_list import ItemList
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.questions.decide_card import DecidedCard
 from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
+from raftviz.ui.teaching.student_decisions.cards import VerdictCard
+from raftviz.ui.teaching.student_decisions.consequence_view import SKIP, ConsequenceView
 from tests.browsers.browser import BROWSERS
 from tests.browsers.homework_tablet import Tablet
 from tests.browsers.sample_lessons import NUMBER

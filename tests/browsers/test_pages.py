@@ -17,8 +17,8 @@ from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.common.actions.action_builder import ActionBuilder
 from selenium.webdriver.common.actions.pointer_input import PointerInput
 
+from raftviz.core.explain.event_words.field_text import entry_words
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.wordings.field_text import entry_words
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import open_session
 from raftviz.raft.addresses import STANDARD_NAMING, name

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.variant_codes import code_of

@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_replay import replay_decision
-from raftviz.core.explain.wordings.bug_text import servers_with
+from raftviz.core.explain.event_words.bug_text import servers_with
+from raftviz.core.explain.rule_checks.decision_replay import replay_decision
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.trace_text import trace_lines
 from raftviz.core.session.session import Session

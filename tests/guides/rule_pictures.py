@@ -28,7 +28,7 @@ from raftviz.ui.stage.diagram.events.model import (
 )
 from raftviz.ui.stage.diagram.events.scope import DiagramFilter, DiagramHeading
 from raftviz.ui.stage.diagram.widgets import view as diagram_view
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.guides.tables import GUIDES
 
 SIZE, FONT_PX = (940, 345), 16

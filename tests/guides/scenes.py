@@ -38,8 +38,8 @@ from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stories.endings import EndingsView
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from raftviz.ui.teaching.homework.grading_job import GradingJob
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.extras.check.simulated_program import SimulatedProgram
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.guides import animation

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.wordings.event_text import flight_words
+from raftviz.core.explain.event_words.event_text import flight_words
 from raftviz.core.offers.offer import Offer, group_of, offer_of
 from raftviz.core.offers.side_moves import isolate, move_to, other_sides, rejoin
 from raftviz.core.sim.actions import types as acts

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from raftviz.core.sim.fault_reasons import OWN_RULE
-from raftviz.core.sim.wordings.marks import as_fact
+from raftviz.core.sim.reason_forms.marks import as_fact
 from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Explanation, Reason
 from raftviz.raft.rules import Rules

@@ -65,15 +65,15 @@ from raftviz.core.sim.links.reach import Reach
 from raftviz.core.sim.links.routes import Route
 from raftviz.core.sim.own_rules import OwnRules
 from raftviz.core.sim.pending_events import APPLY, ARRIVAL, BATCH, TIMER, WRITE
+from raftviz.core.sim.reason_forms.marks import as_alone, as_fact
+from raftviz.core.sim.reason_forms.restarts import unless_restarted
+from raftviz.core.sim.reason_forms.table import reworded
+from raftviz.core.sim.reason_forms.unsent import unless_sent
 from raftviz.core.sim.server_cluster import with_rules, with_settings, without_extra_check
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.timeouts import Timeouts
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.whiteboard import REST_US, RunningMove
-from raftviz.core.sim.wordings.marks import as_alone, as_fact
-from raftviz.core.sim.wordings.restarts import unless_restarted
-from raftviz.core.sim.wordings.table import reworded
-from raftviz.core.sim.wordings.unsent import unless_sent
 from raftviz.raft.addresses import Address
 from raftviz.raft.algorithm import receive, step
 from raftviz.raft.cluster import Cluster

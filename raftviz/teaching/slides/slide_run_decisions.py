@@ -6,7 +6,7 @@ from operator import itemgetter
 
 import attrs
 
-from raftviz.core.explain.decisions.decision_text import question_text
+from raftviz.core.explain.rule_checks.decision_text import question_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import MessageSelector

@@ -7,9 +7,9 @@ from itertools import chain, pairwise, zip_longest
 import attrs
 
 from raftviz.core.explain.captions.caption import caption_at, event_caption, state_caption
+from raftviz.core.explain.event_words.action_text import ACTION_LABEL
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.wordings.action_text import ACTION_LABEL
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.milestone_index import moment_after

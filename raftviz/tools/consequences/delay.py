@@ -6,8 +6,8 @@ from functools import partial
 
 import attrs
 
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.harms.visible_harm import ticket_words
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.sim.actions.moves import Whiteboard
 from raftviz.core.sim.clients.client import Operation
 from raftviz.core.sim.decisions.decision import COMMIT, SAVE, OpenDecision

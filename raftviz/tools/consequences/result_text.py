@@ -1,10 +1,10 @@
 """Say in one line each how the continuation with a wrong answer ends, and how that with Raft's answer ends."""
 
+from raftviz.core.explain.event_words.clauses import Voice
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.receipts import receipt_for, receipts_at, tickets_for_one_seat
 from raftviz.core.explain.harms.harm_text import rival_words
 from raftviz.core.explain.harms.visible_harm import ticket_words
-from raftviz.core.explain.wordings.clauses import Voice
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.properties import ELECTION_SAFETY, Violation
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.branch_statistics import is_leading

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 import attrs
 
-from raftviz.core.explain.wordings.bug_text import short_titles
+from raftviz.core.explain.event_words.bug_text import short_titles
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION

@@ -5,7 +5,7 @@ from typing import Any, Literal, get_args
 import attrs
 from msgspec.structs import replace
 
-from raftviz.core.explain.wordings.message_words import MessageWords
+from raftviz.core.explain.event_words.message_words import MessageWords
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.members import ClusterRole

@@ -21,7 +21,6 @@ from raftviz.ui.shell.presenter.key_list import talk_shortcuts
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.stage.playback import commands as time
 from raftviz.ui.stage.ring import commands as cluster
-from raftviz.ui.teaching.decisions import commands as decisions
 from raftviz.ui.teaching.exams import commands as exams
 from raftviz.ui.teaching.export import commands as share
 from raftviz.ui.teaching.homework import commands as homework
@@ -29,6 +28,7 @@ from raftviz.ui.teaching.lessons.menus import commands as lessons
 from raftviz.ui.teaching.lessons.writing import commands as writing
 from raftviz.ui.teaching.slides import commands as slides
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.student_decisions import commands as decisions
 from raftviz.ui.teaching.write_raft import commands as lab
 from raftviz.ui.tools.futures import commands as futures
 from raftviz.ui.tools.live import commands as live

@@ -7,7 +7,7 @@ import pytest
 from raftviz.core.analysis import demonstration
 from raftviz.core.analysis.answers import answers_about, answers_at
 from raftviz.core.analysis.position_text import read_position
-from raftviz.core.explain.wordings import answer_text
+from raftviz.core.explain.event_words import answer_text
 from raftviz.core.session.positions import play_moves, position_session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import play_move

@@ -6,7 +6,7 @@ from raftviz.core.analysis import work_limit
 from raftviz.core.analysis.answers import answers_about, answers_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.position_text import read_position
-from raftviz.core.explain.wordings.answer_text import commit_text
+from raftviz.core.explain.event_words.answer_text import commit_text
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.session.positions import position_session

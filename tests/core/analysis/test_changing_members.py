@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.analysis.answers import possible_answers_at
-from raftviz.core.explain.wordings.answer_text import candidacy_text
+from raftviz.core.explain.event_words.answer_text import candidacy_text
 from raftviz.core.sim.actions.possible_moves import reachable, whole_copy
 from raftviz.core.sim.actions.types import Copy
 from raftviz.system.generators import result_of

@@ -4,8 +4,8 @@ import pytest
 
 from raftviz.core.analysis.answers import possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
+from raftviz.core.explain.event_words.answer_text import candidacy_text, safety_forecast
 from raftviz.core.explain.findings.election import Prospect, shown_election
-from raftviz.core.explain.wordings.answer_text import candidacy_text, safety_forecast
 from raftviz.core.sim.actions import types as acts
 from raftviz.system.generators import result_of
 from tests.core.sim.whiteboards import board, play, sentence

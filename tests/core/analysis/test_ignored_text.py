@@ -5,7 +5,7 @@ import pytest
 from raftviz.core.analysis.answers import answers_about
 from raftviz.core.analysis.position_text import position_text, read_position
 from raftviz.core.analysis.reigns import Possibility
-from raftviz.core.explain.wordings.answer_text import origin_word
+from raftviz.core.explain.event_words.answer_text import origin_word
 from raftviz.system.generators import result_of
 
 

@@ -9,8 +9,8 @@ from msgspec.structs import asdict, replace
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, rank
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.change_words import WORDINGS
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.change_words import WORDINGS
 from raftviz.core.sim.events import UnexplainedChange
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.partial_state import PartlyKnownHost

@@ -7,12 +7,12 @@ import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.captions.caption import shown_caption
+from raftviz.core.explain.event_words import change_words, count_text
+from raftviz.core.explain.event_words.change_words import WORDINGS, Wording
+from raftviz.core.explain.event_words.clauses import Voice
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.events.wave_text import wave_clauses, wave_headline
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.explain.wordings import change_words, count_text
-from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
-from raftviz.core.explain.wordings.clauses import Voice
 from raftviz.core.reference.catalogue import CHANGES
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move, moves_until, rests

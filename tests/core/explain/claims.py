@@ -5,6 +5,8 @@ from collections.abc import Iterator
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.fates import Fate
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.message_words import decision_of, message_words
 from raftviz.core.explain.events.outcomes import (
     explained_count,
     milestone_headline,
@@ -12,8 +14,6 @@ from raftviz.core.explain.events.outcomes import (
 )
 from raftviz.core.explain.findings.election import clock_election
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.message_words import decision_of, message_words
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import milestone_at
 from raftviz.core.session.selection import PickedEvent

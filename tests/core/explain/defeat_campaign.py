@@ -17,10 +17,10 @@ import attrs
 
 from raftviz.core.analysis.answers import possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
+from raftviz.core.explain.event_words.answer_text import winners_text
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
 from raftviz.core.explain.majorities.elections import defeat_argument
-from raftviz.core.explain.wordings.answer_text import winners_text
 from raftviz.core.session.due_timeouts import campaigners
 from raftviz.core.session.going_on import ELECTIONS_REPEAT, go_on, standstill
 from raftviz.core.session.session import Session

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.explain.decisions.decision_steps import notable_decision
+from raftviz.core.explain.rule_checks.decision_steps import notable_decision
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts

@@ -3,9 +3,9 @@
 import attrs
 
 from raftviz.core.explain.captions.caption import caption_at, resting_caption, shown_caption
+from raftviz.core.explain.event_words.action_text import ACTION_LABEL
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.still_true import is_still_true
-from raftviz.core.explain.wordings.action_text import ACTION_LABEL
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_context import StopContext
 from raftviz.core.sim.actions.types import Crash

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, join_clauses, shared
+from raftviz.core.explain.event_words.clauses import EventClause, Voice, join_clauses, shared
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.raft.sentences import say, split_reason
 

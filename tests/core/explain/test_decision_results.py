@@ -5,8 +5,8 @@ import re
 import attrs
 import pytest
 
-from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS
-from raftviz.core.explain.decisions.decision_steps import MARKS, decision_at
+from raftviz.core.explain.rule_checks.decision_results import RESULT_CHECKS
+from raftviz.core.explain.rule_checks.decision_steps import MARKS, decision_at
 from raftviz.core.sim.history import History
 from raftviz.raft import reasons as why
 from raftviz.raft.rules import Rules

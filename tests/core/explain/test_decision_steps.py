@@ -6,13 +6,13 @@ import attrs
 import pytest
 from msgspec.structs import replace
 
-from raftviz.core.explain.decisions.decision_replay import replay_decision
-from raftviz.core.explain.decisions.decision_steps import (
+from raftviz.core.explain.rule_checks.decision_replay import replay_decision
+from raftviz.core.explain.rule_checks.decision_steps import (
     CHANGED,
     Decision,
     decision_at,
 )
-from raftviz.core.explain.decisions.rule_phrases import RulePhrases
+from raftviz.core.explain.rule_checks.rule_phrases import RulePhrases
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.apply import perform

@@ -5,7 +5,7 @@ import random
 import pytest
 
 from raftviz.core.analysis.answers import possible_answers_at
-from raftviz.core.explain.wordings.answer_text import winners_text
+from raftviz.core.explain.event_words.answer_text import winners_text
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.session import going_on
 from raftviz.core.sim.actions import types as acts

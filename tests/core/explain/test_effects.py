@@ -8,8 +8,8 @@ import pytest
 from raftviz.core.changes.change import NEW_ROLES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, merged
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.change_words import WORDINGS
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.change_words import WORDINGS
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.moves import last_move

@@ -1,6 +1,6 @@
 """The words for a message name its sender once."""
 
-from raftviz.core.explain.wordings.event_text import flight_words
+from raftviz.core.explain.event_words.event_text import flight_words
 from tests.teaching.slides.played_stories import played
 
 

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.wordings.field_text import value_words
+from raftviz.core.explain.event_words.field_text import value_words
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.units import ms
 from raftviz.raft.addresses import STANDARD_NAMING

@@ -4,10 +4,10 @@ import attrs
 import pytest
 
 from raftviz.core.analysis.answers import answers_at
+from raftviz.core.explain.event_words.answer_text import election_forecast
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at
-from raftviz.core.explain.wordings.answer_text import election_forecast
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.core.sim.staging import (
     ONLY_WATCHING,

@@ -5,9 +5,9 @@ import pytest
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.clauses import subject_name
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.topics import TOPICS, own_answer
-from raftviz.core.explain.wordings.clauses import subject_name
 from raftviz.core.session.selection import PickedEvent, QuestionKind
 from raftviz.core.sim.actions.variants import EnableVariant
 from raftviz.core.sim.events import ActionPerformed, Lost

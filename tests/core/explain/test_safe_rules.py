@@ -3,8 +3,8 @@
 import pytest
 
 from raftviz.core.explain.captions.caption import event_caption
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
 from raftviz.core.explain.harms.conflicts import harm_at
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import check_liveness
 from raftviz.core.properties.properties import Violation, harmful

@@ -3,10 +3,10 @@
 import pytest
 
 from raftviz.core.explain.captions.caption import resting_caption
-from raftviz.core.explain.decisions.decision_steps import decision_at
 from raftviz.core.explain.events.outcomes import headline, moment_headline
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.titles import played_title
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import last_move

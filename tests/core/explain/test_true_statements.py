@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION

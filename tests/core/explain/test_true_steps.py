@@ -3,10 +3,10 @@
 import pytest
 
 from raftviz.core.explain.captions.caption import shown_caption
-from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.event_words.clauses import Voice
 from raftviz.core.explain.events.wave_text import wave_clauses
 from raftviz.core.explain.history.chronicle import Chronicle
-from raftviz.core.explain.wordings.clauses import Voice
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.session.significance import age_us
 from raftviz.core.sim.units import ms
 from raftviz.raft import reasons as why

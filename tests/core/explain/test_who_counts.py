@@ -4,9 +4,9 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.fates import Fate
-from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
 from raftviz.core.explain.events.outcomes import event_headline
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.sim.decisions.decision import READ
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.core.sim.fault_reasons import PARTITION

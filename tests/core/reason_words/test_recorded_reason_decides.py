@@ -4,7 +4,7 @@ import pytest
 
 from raftviz.core.explain.events.outcomes import headline
 from raftviz.core.reason_words.table import reason_sentence
-from raftviz.core.sim.wordings.restarts import unless_restarted
+from raftviz.core.sim.reason_forms.restarts import unless_restarted
 from raftviz.raft.extensions.reasons import IGNORE_VOTE_REQUEST
 from raftviz.raft.reasons import explain
 from raftviz.ui.stage.diagram.events.marks import MarkMaker

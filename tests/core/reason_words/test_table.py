@@ -4,14 +4,14 @@ import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import _ONLY_BY_REASON
-from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS
+from raftviz.core.explain.rule_checks.decision_results import RESULT_CHECKS
 from raftviz.core.reason_words.table import ROWS, TOPICS, reason_sentence, words_for
 from raftviz.core.recordings.reasons import Reasons, reason_out
 from raftviz.core.sim.all_reasons import ALL_REASONS
 from raftviz.core.sim.fault_reasons import DECIDED
-from raftviz.core.sim.wordings.marks import WITH_ALONE, WITH_FACT
-from raftviz.core.sim.wordings.table import REWORDINGS
-from raftviz.core.sim.wordings.unsent import SENT_MESSAGES
+from raftviz.core.sim.reason_forms.marks import WITH_ALONE, WITH_FACT
+from raftviz.core.sim.reason_forms.table import REWORDINGS
+from raftviz.core.sim.reason_forms.unsent import SENT_MESSAGES
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from tests.core.reason_words.told_runs import RUNS, play

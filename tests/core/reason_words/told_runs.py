@@ -5,12 +5,12 @@ from collections import defaultdict
 
 from raftviz.core.explain.captions.caption import event_caption, wave_caption
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.event_words.message_words import stage_words
 from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.events.subject import subject_of
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.explain.wordings.message_words import stage_words
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import moves_until
 from raftviz.core.session.selection import PickedEvent

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
 from raftviz.core.explain.causes.selected_event import event_of
-from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.properties.properties import Violation
 from raftviz.core.recordings.schema import ROLES
 from raftviz.core.session.selection import (

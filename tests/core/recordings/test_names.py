@@ -7,8 +7,8 @@ from itertools import zip_longest
 import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.recordings.reader import RecordingReader
 from raftviz.core.scenario.fingerprint import trace_hash

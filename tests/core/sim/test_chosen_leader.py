@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_replay import _request_to_leader
+from raftviz.core.explain.rule_checks.decision_replay import _request_to_leader
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.files.session_writer import SessionWriter, outline_of

@@ -5,8 +5,8 @@ from itertools import permutations
 import pytest
 
 import raftviz
-from raftviz.core.explain.decisions.decision_replay import replay_decision
-from raftviz.core.explain.wordings.setting_text import badges_at
+from raftviz.core.explain.event_words.setting_text import badges_at
+from raftviz.core.explain.rule_checks.decision_replay import replay_decision
 from raftviz.core.properties import leases
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

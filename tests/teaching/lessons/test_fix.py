@@ -13,7 +13,7 @@ from raftviz.teaching.lessons.running.attacks import attack_for
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants, is_bug_hunt
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.teaching.decisions.missing_rule import change_of
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_fixes import (
     ATTACK,

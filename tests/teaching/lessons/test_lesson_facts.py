@@ -6,9 +6,9 @@ import pytest
 
 from raftviz.core.changes.detection import deleted_entries
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.event_words.message_words import message_words
 from raftviz.core.explain.events.outcomes import headline, moment_headline
 from raftviz.core.explain.harms.conflicts import harm_at
-from raftviz.core.explain.wordings.message_words import message_words
 from raftviz.core.properties.client_operations import received_result
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.milestone_index import moment_after

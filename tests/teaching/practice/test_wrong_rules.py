@@ -5,7 +5,7 @@ from itertools import count
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import verdict_line
+from raftviz.core.explain.rule_checks.decision_text import verdict_line
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.practice.diagnosis import (
     SuspectedRule,

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import unseen_facts
 from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.rule_checks.decision_text import unseen_facts
 from raftviz.core.properties.properties import LOG_MATCHING
 from raftviz.core.sim.actions.apply import play_move
 from raftviz.core.sim.actions.decisions import answering

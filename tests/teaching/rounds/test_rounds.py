@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.core.sim.decisions.decision import CASES, TOO_FEW_COPIES, UNSAVED
 from raftviz.raft.addresses import name
 from raftviz.teaching.rounds import recipes

@@ -11,8 +11,8 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import stored_verdict
-from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.handouts.handout_content import HandoutPart, composing
+from raftviz.ui.teaching.student_decisions.played_consequence import of_belief
 from tests.teaching.slides.prepared_slides import prepared
 from tests.teaching.slides.ready_classes import CLASSES, slides_of, titled
 

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.explain.captions.caption import shown_caption
-from raftviz.core.explain.wordings.read_text import LACKS_WRITE, MAY_BE_OUTDATED
+from raftviz.core.explain.event_words.read_text import LACKS_WRITE, MAY_BE_OUTDATED
 from raftviz.core.session.detour import detour_from
 from raftviz.core.session.going_on import ELECTIONS_IGNORED, ELECTIONS_REPEAT, QUIET
 from raftviz.core.session.ways_on import NEXT_WRITE, WITH_OPTION

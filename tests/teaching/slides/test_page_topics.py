@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.rounds.situation import RoundSituation
 from raftviz.teaching.slides import page_topics

@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.clauses import EventClause, Voice
+from raftviz.core.explain.event_words.clauses import EventClause, Voice
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.raft.addresses import STANDARD_NAMING
 from raftviz.system.generators import result_of

@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import QPoint
 
-from raftviz.core.explain.wordings.bug_text import CHANGED_RULE, WRONG_RULE
+from raftviz.core.explain.event_words.bug_text import CHANGED_RULE, WRONG_RULE
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session

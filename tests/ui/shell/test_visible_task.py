@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from tests.teaching.lessons.sample_lessons import CRASH, PREDICTION
 from tests.ui.answering import give_answer
 from tests.ui.shell.lesson_layout import LONG, file_with, view_of

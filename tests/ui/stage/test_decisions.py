@@ -8,8 +8,8 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
-from raftviz.core.explain.decisions.decision_text import arrival_text
 from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.rule_checks.decision_text import arrival_text
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy.viewpoint import as_seen
@@ -26,7 +26,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.ring import shown_clients
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.teaching.decisions.cards import DecisionCard, entry_answers
+from raftviz.ui.teaching.student_decisions.cards import DecisionCard, entry_answers
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.stage.resting.pictures import pictures_of_round
 from tests.ui.user import Person

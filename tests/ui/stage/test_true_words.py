@@ -3,11 +3,11 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
 from raftviz.core.explain.events.subject import argument_subject
 from raftviz.core.explain.findings.receipts import Receipt
 from raftviz.core.explain.majorities.elections import shown_majorities
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.session.selection import PickedClient, PickedEntry
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.raft.log import Command

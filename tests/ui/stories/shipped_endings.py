@@ -7,7 +7,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.tools.search.verdict.stored import _stored_verdicts
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule, of_decision
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule, of_decision
 from tests.tools.consequences.campaign import wrong_answers
 
 

@@ -12,8 +12,8 @@ from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.panels.rules.story import StoryView
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
 from raftviz.ui.stories.story import StoryStops
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule, of_decision
-from raftviz.ui.teaching.decisions.played_idea import refuting_story
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule, of_decision
+from raftviz.ui.teaching.student_decisions.played_idea import refuting_story
 from tests.teaching.lessons.sample_ideas import CURE, IDEA, WINNERS
 from tests.teaching.lessons.sample_lessons import start_lesson
 from tests.tools.consequences.campaign import session_after

@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.sim.secrecy.rules import Secrecy
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.course import shipped_lessons
 from tests.ui.stage.diagram.picture import picture_of
 from tests.ui.stage.diagram.reader import DiagramReader

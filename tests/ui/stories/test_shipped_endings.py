@@ -9,7 +9,7 @@ from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.course import shipped_lessons
 from tests.random_runs import runs
 from tests.ui.stage.diagram.oracle import check_diagram

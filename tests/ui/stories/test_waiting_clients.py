@@ -7,8 +7,8 @@ from raftviz.system.generators import result_of
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stage.model.ring import shown_clients
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.teaching.decisions.decision_stories import decision_story
-from raftviz.ui.teaching.decisions.played_consequence import of_decision
+from raftviz.ui.teaching.student_decisions.decision_stories import decision_story
+from raftviz.ui.teaching.student_decisions.played_consequence import of_decision
 from tests.core.sim.whiteboards import COMMITTED, board
 from tests.teaching.lessons.lesson_steps import step_of
 from tests.tools.consequences.decisions import decisions_in

@@ -18,6 +18,9 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.event_words.action_text import ACTION_LABEL
+from raftviz.core.explain.event_words.count_text import late_votes
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.events.outcomes import (
     Headline,
@@ -38,9 +41,6 @@ from raftviz.core.explain.findings.still_true import is_still_true
 from raftviz.core.explain.harms.conflicts import tells_lost_entry, violation_since
 from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import refusal_argument, shown_majorities
-from raftviz.core.explain.wordings.action_text import ACTION_LABEL
-from raftviz.core.explain.wordings.count_text import late_votes
-from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.event_text import event_sentence
+from raftviz.core.explain.event_words.introduced_ideas import shown_phrase
 from raftviz.core.explain.events.outcomes import Headline
-from raftviz.core.explain.wordings.event_text import event_sentence
-from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
 from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase

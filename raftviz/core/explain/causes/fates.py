@@ -19,7 +19,7 @@ from raftviz.core.explain.causes.blames import (
     blame_for_wait,
 )
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
+from raftviz.core.explain.event_words.message_words import DECIDING_FIELDS, decision_of
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment, Part, Record

@@ -1,7 +1,7 @@
 """Find the event that explains a selected field, log entry, message or vote."""
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex, Key
-from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.session.selection import (
     PickedEntry,
     PickedField,

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from itertools import islice
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.decisions.decision_replay import replay_decision
-from raftviz.core.explain.wordings.setting_text import differences_at
+from raftviz.core.explain.event_words.setting_text import differences_at
+from raftviz.core.explain.rule_checks.decision_replay import replay_decision
 from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Wrote
 from raftviz.core.sim.history import Moment, Record

@@ -3,8 +3,8 @@
 Only a milestone that ``is_fact`` has its own words, so an added kind or reason cannot answer a question.
 """
 
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.events.milestone_text import milestone_words
-from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.milestones import Milestone
 from raftviz.core.sim.history import Moment, Record
 from raftviz.raft.sentences import Text

@@ -5,11 +5,11 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import INTERRUPTIONS, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.count_text import concludes, is_unusual
+from raftviz.core.explain.event_words.entry_words import MOST_NAMED
+from raftviz.core.explain.event_words.field_text import log_size
 from raftviz.core.explain.findings.copies import COPIES
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.count_text import concludes, is_unusual
-from raftviz.core.explain.wordings.entry_words import MOST_NAMED
-from raftviz.core.explain.wordings.field_text import log_size
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.actions.servers import unsaved_state_text

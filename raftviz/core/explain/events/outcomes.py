@@ -12,6 +12,22 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import MINOR_REASONS
 from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.event_words.action_text import naming_targets
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.change_words import KNOWN_ENTRIES
+from raftviz.core.explain.event_words.clauses import (
+    EventClause,
+    Voice,
+    as_sentence,
+    join_clauses,
+    shared,
+)
+from raftviz.core.explain.event_words.copy_tally import unknown_commit_words
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
+from raftviz.core.explain.event_words.event_text import event_sentence
+from raftviz.core.explain.event_words.retry_text import client_retry_sentence, retry_sentence
+from raftviz.core.explain.event_words.sent_requests import announced_commit
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import band_sentence, milestone_words
 from raftviz.core.explain.events.subject import MISTAKE
@@ -21,22 +37,6 @@ from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import refusal_argument
 from raftviz.core.explain.moves.result_text import move_result
 from raftviz.core.explain.moves.side_results import afterword
-from raftviz.core.explain.wordings.action_text import naming_targets
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.change_words import KNOWN_ENTRIES
-from raftviz.core.explain.wordings.clauses import (
-    EventClause,
-    Voice,
-    as_sentence,
-    join_clauses,
-    shared,
-)
-from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
-from raftviz.core.explain.wordings.event_text import event_sentence
-from raftviz.core.explain.wordings.retry_text import client_retry_sentence, retry_sentence
-from raftviz.core.explain.wordings.sent_requests import announced_commit
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.properties.properties import Violation
 from raftviz.core.reason_words.table import reason_phrase, reason_template, reason_title, words_for
@@ -293,7 +293,7 @@ def violation_headline(moment: Moment, violation: Violation) -> Headline:
 
 
 def _arrival(moment: Moment, viewpoint: Viewpoint) -> Text:
-    from raftviz.core.explain.decisions.decision_text import message_text  # noqa: PLC0415 - only needed for decisions
+    from raftviz.core.explain.rule_checks.decision_text import message_text  # noqa: PLC0415 - only needed for decisions
 
     if flight := asked_flight(moment):
         receiver = moment.state.hosts[flight.target].server

@@ -13,12 +13,12 @@ from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAV
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import ROUTINE_REASONS, changes_between, rank
 from raftviz.core.changes.detection import UNSEEN
+from raftviz.core.explain.event_words import change_words as words
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.clauses import EventClause, Voice, finished, shared
+from raftviz.core.explain.event_words.count_text import COMMITTED_LOSS, split_vote_words
+from raftviz.core.explain.event_words.sent_requests import sent_clauses
 from raftviz.core.explain.events.outcomes import Headline, headline, milestone_headline
-from raftviz.core.explain.wordings import change_words as words
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
-from raftviz.core.explain.wordings.count_text import COMMITTED_LOSS, split_vote_words
-from raftviz.core.explain.wordings.sent_requests import sent_clauses
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, milestone_at
 from raftviz.core.session.retries import REQUESTS, request_of

@@ -12,6 +12,7 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind
 from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.event_words.entry_words import quoted_command
 from raftviz.core.explain.findings.member_changes import committed_changes
 from raftviz.core.explain.findings.receipts import (
     Receipt,
@@ -31,7 +32,6 @@ from raftviz.core.explain.harms.harm_text import (
     rival_words,
 )
 from raftviz.core.explain.harms.violation_notes import violation_note
-from raftviz.core.explain.wordings.entry_words import quoted_command
 from raftviz.core.properties import properties
 from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION
 from raftviz.core.properties.linearizability import key_of_command

@@ -1,7 +1,7 @@
 """Words for a harm as a passenger would tell it. The property and its argument are behind “Why?”."""
 
+from raftviz.core.explain.event_words.entry_words import entries_words, quoted_command
 from raftviz.core.explain.findings.receipts import Receipt
-from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
 from raftviz.raft.addresses import Naming
 from raftviz.raft.log import Entry
 from raftviz.raft.sentences import Phrase, Text, say

@@ -7,12 +7,12 @@ import attrs
 
 from raftviz.core.changes.change import Change, ChangeKind
 from raftviz.core.changes.detection import changes_of, kinds_of
+from raftviz.core.explain.event_words.action_text import act_sentence
+from raftviz.core.explain.event_words.change_text import ChangeText
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.events.outcomes import event_headline, headline
 from raftviz.core.explain.events.wave_text import headline_events, is_summed_up, short_wave_text
-from raftviz.core.explain.wordings.action_text import act_sentence
-from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.milestone_index import Milestones, moment_after
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority

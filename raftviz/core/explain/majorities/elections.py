@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection
 
 from raftviz.core.analysis.defeats import may_gain_by_messages, may_win_anyway, may_win_term
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.election import election_at, granting_voters
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.majorities.argument import (
@@ -16,7 +17,6 @@ from raftviz.core.explain.majorities.argument import (
     premises_of,
 )
 from raftviz.core.explain.majorities.members import member_majorities
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind
 from raftviz.core.sim.events import Delivered

@@ -1,6 +1,7 @@
 """Why a safe entry can never be lost. The solver decides this, and not the number of copies (Figure 8)."""
 
 from raftviz.core.analysis.answers import guard_at
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.majorities.argument import (
     POSSIBLE_MAJORITY,
     MajorityArgument,
@@ -11,7 +12,6 @@ from raftviz.core.explain.majorities.argument import (
     premises_of,
 )
 from raftviz.core.explain.majorities.elections import holders_group
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.selection import PickedCommit, PickedEntry, server_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log

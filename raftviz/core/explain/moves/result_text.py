@@ -8,20 +8,20 @@ from raftviz.core.changes.change import NEW_ROLES, REVEALING, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, merged
 from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.clauses import Voice, shared
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
+from raftviz.core.explain.event_words.count_text import is_unusual
+from raftviz.core.explain.event_words.entry_words import entries_words, quoted_command
+from raftviz.core.explain.event_words.read_text import local_read_risk
+from raftviz.core.explain.event_words.retry_text import retry_sentence
 from raftviz.core.explain.findings.copies import holders, is_retry
 from raftviz.core.explain.findings.election import Prospect, shown_election
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import MajorityArgument
 from raftviz.core.explain.majorities.elections import defeat_argument, shown_majorities
 from raftviz.core.explain.moves.prospect_text import prospect_sentence
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Voice, shared
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
-from raftviz.core.explain.wordings.count_text import is_unusual
-from raftviz.core.explain.wordings.entry_words import entries_words, quoted_command
-from raftviz.core.explain.wordings.read_text import local_read_risk
-from raftviz.core.explain.wordings.retry_text import retry_sentence
 from raftviz.core.reason_words.table import reason_phrase, words_for
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, merged
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.copy_tally import unknown_commit_words
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.moves.result_text import MoveResult
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.copy_tally import unknown_commit_words
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.moment_counts import hides_rules

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 
 from raftviz.core.changes.change import Change
+from raftviz.core.explain.event_words.clauses import EventClause, Voice, finished, shared
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.harm_text import entry_words
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host

@@ -8,6 +8,11 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import changes_between, merged
+from raftviz.core.explain.event_words import change_words as words
+from raftviz.core.explain.event_words.action_text import event_words
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.clauses import EventClause, Voice, finished, shared
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.explain.findings.copies import holders, is_uncounted_copy
 from raftviz.core.explain.findings.election import granting_voters
 from raftviz.core.explain.findings.guarantees import may_cite
@@ -15,11 +20,6 @@ from raftviz.core.explain.findings.receipts import Receipt, receipt_for, receipt
 from raftviz.core.explain.harms.visible_harm import ticket_words
 from raftviz.core.explain.moves.story_links import missing_at_winner, story_links
 from raftviz.core.explain.moves.titles import loses_message, move_title
-from raftviz.core.explain.wordings import change_words as words
-from raftviz.core.explain.wordings.action_text import event_words
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import KIND_WORDS

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.wordings.action_text import event_words
-from raftviz.core.explain.wordings.entry_words import entries_words
-from raftviz.core.explain.wordings.event_text import flight_words
+from raftviz.core.explain.event_words.action_text import event_words
+from raftviz.core.explain.event_words.entry_words import entries_words
+from raftviz.core.explain.event_words.event_text import flight_words
 from raftviz.core.session.moves import PlayedMove, rests
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import missing_indexes

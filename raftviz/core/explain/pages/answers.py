@@ -10,14 +10,14 @@ from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.selected_event import event_of
 from raftviz.core.explain.causes.setting_causes import setting_causes
+from raftviz.core.explain.event_words.clauses import as_sentence
+from raftviz.core.explain.event_words.introduced_ideas import LATER_LESSON, shown_phrase
 from raftviz.core.explain.harms.conflicts import violation_since
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import extended
 from raftviz.core.explain.pages.event_answers import event_answer
 from raftviz.core.explain.pages.topics import is_about, own_answer, topic_answer, topic_questions
 from raftviz.core.explain.pages.violation_answers import violation_answer
-from raftviz.core.explain.wordings.clauses import as_sentence
-from raftviz.core.explain.wordings.introduced_ideas import LATER_LESSON, shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session import selection

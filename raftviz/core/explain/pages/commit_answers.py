@@ -6,12 +6,12 @@ from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import action_of, cause_words
 from raftviz.core.explain.causes.fates import FROM_LEADER, Fate, exchanges_between
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.bug_text import bug_words
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.leader_answers import is_cut_off
 from raftviz.core.explain.pages.roll_words import WhyFragment, prevents_majority
-from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, words_for
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.events import Delivered

@@ -3,11 +3,11 @@
 from raftviz.core.explain.causes.blames import blamed_by
 from raftviz.core.explain.causes.fates import Exchange
 from raftviz.core.explain.causes.past import RunPast
-from raftviz.core.explain.decisions.decision_replay import compare_with_raft
+from raftviz.core.explain.event_words.bug_text import bug_words
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment
-from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.explain.rule_checks.decision_replay import compare_with_raft
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Reason

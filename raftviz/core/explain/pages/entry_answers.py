@@ -10,6 +10,8 @@ from raftviz.core.explain.causes.blames import action_of
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.bug_text import bug_sentence
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer
@@ -22,8 +24,6 @@ from raftviz.core.explain.pages.commit_answers import (
 from raftviz.core.explain.pages.entry_page import UNTOLD, EntryPage, next_heartbeat
 from raftviz.core.explain.pages.entry_questions import about_event, questions, title
 from raftviz.core.explain.pages.roll_words import WhyFragment
-from raftviz.core.explain.wordings.bug_text import bug_sentence
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.events import Delivered

@@ -7,12 +7,12 @@ from raftviz.core.explain.causes.blames import blamed_by, cause_words
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
+from raftviz.core.explain.event_words.bug_text import bug_words
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.election_words import word_count
 from raftviz.core.explain.pages.entry_questions import entry_name
 from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, line_of, sum_up
-from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules

@@ -5,8 +5,8 @@ from itertools import islice
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.host import CRASHED, Host, shown_log

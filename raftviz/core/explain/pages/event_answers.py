@@ -9,17 +9,17 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import rank
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words import count_text
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.clauses import Voice
+from raftviz.core.explain.event_words.event_text import event_sentence, flight_words
 from raftviz.core.explain.events.outcomes import event_headline
 from raftviz.core.explain.events.wave_text import wave_clauses
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import extended, has_room
 from raftviz.core.explain.pages.election_words import raft_would_grant
 from raftviz.core.explain.pages.triggers import blamed_for_event, triggers_of
-from raftviz.core.explain.wordings import count_text
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import Voice
-from raftviz.core.explain.wordings.event_text import event_sentence, flight_words
 from raftviz.core.reason_words.table import reason_phrase, reason_title, say_about, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.waves import only_saves, wave_at

@@ -17,7 +17,7 @@ from raftviz.core.explain.causes.blames import (
 from raftviz.core.explain.causes.fates import FROM_LEADER
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault
-from raftviz.core.explain.wordings.count_text import concludes
+from raftviz.core.explain.event_words.count_text import concludes
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.host import Host, Status

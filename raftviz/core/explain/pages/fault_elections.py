@@ -8,6 +8,7 @@ from raftviz.core.explain.causes.blames import Blame, blame_for, blame_for_stop
 from raftviz.core.explain.causes.fates import FROM_LEADER, Exchange
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.stopped_messages import PastFault, StoppedMessage
+from raftviz.core.explain.event_words.count_text import concludes
 from raftviz.core.explain.pages.election_words import refusals_for
 from raftviz.core.explain.pages.fault_effects import (
     EffectRank,
@@ -17,7 +18,6 @@ from raftviz.core.explain.pages.fault_effects import (
 )
 from raftviz.core.explain.pages.roll_calls import election_roll_call
 from raftviz.core.explain.pages.timeout_answers import attempts
-from raftviz.core.explain.wordings.count_text import concludes
 from raftviz.core.sim.events import ActionPerformed, Delivered, TimedOut
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import event_counts

@@ -7,12 +7,12 @@ import attrs
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.introduced_ideas import shown_phrase
 from raftviz.core.explain.harms.conflicts import violation_since
 from raftviz.core.explain.pages.answer import QuestionGroup, WhyQuestion
 from raftviz.core.explain.pages.answers import answer_for
 from raftviz.core.explain.pages.topics import is_about, topic_questions
 from raftviz.core.explain.pages.violation_answers import violation_question
-from raftviz.core.explain.wordings.introduced_ideas import shown_phrase
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session import selection
 from raftviz.core.session.selection import Picked, PickedQuestion, QuestionKind

@@ -10,9 +10,9 @@ from raftviz.core.explain.causes.blames import (
     cause_words,
 )
 from raftviz.core.explain.causes.past import RunPast
+from raftviz.core.explain.event_words.event_text import event_sentence, message_description
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.explain.pages.answer import WhySentence
-from raftviz.core.explain.wordings.event_text import event_sentence, message_description
-from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.sim.events import Applied, Delivered, Lost, TimedOut, Woke, Wrote
 from raftviz.core.sim.links.network import Flight
 from raftviz.raft.sentences import about_message, say

@@ -8,13 +8,13 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
+from raftviz.core.explain.event_words.bug_text import bug_sentence
+from raftviz.core.explain.event_words.change_text import ChangeText
 from raftviz.core.explain.events.outcomes import outcome
 from raftviz.core.explain.pages.answer import WhyAnswer, WhySentence, WhyStep
 from raftviz.core.explain.pages.answer_form import extended, has_room
 from raftviz.core.explain.pages.event_answers import event_answer
 from raftviz.core.explain.pages.topics import own_answer
-from raftviz.core.explain.wordings.bug_text import bug_sentence
-from raftviz.core.explain.wordings.change_text import ChangeText
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment

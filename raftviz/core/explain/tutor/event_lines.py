@@ -9,10 +9,14 @@ from msgspec.structs import replace
 
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change, ChangeKind
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.wordings.action_text import act_sentence
-from raftviz.core.explain.wordings.change_text import ChangeText
-from raftviz.core.explain.wordings.clauses import EventClause, Voice, finished, shared
-from raftviz.core.explain.wordings.event_text import event_sentence, lost_words, message_description
+from raftviz.core.explain.event_words.action_text import act_sentence
+from raftviz.core.explain.event_words.change_text import ChangeText
+from raftviz.core.explain.event_words.clauses import EventClause, Voice, finished, shared
+from raftviz.core.explain.event_words.event_text import (
+    event_sentence,
+    lost_words,
+    message_description,
+)
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.clients.client import DONE, Client

@@ -5,10 +5,14 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.explain.wordings.bug_text import bug_sentence
-from raftviz.core.explain.wordings.event_text import entry_content, message_description, timer_words
-from raftviz.core.explain.wordings.field_text import value_words
-from raftviz.core.explain.wordings.setting_text import differences_at
+from raftviz.core.explain.event_words.bug_text import bug_sentence
+from raftviz.core.explain.event_words.event_text import (
+    entry_content,
+    message_description,
+    timer_words,
+)
+from raftviz.core.explain.event_words.field_text import value_words
+from raftviz.core.explain.event_words.setting_text import differences_at
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host

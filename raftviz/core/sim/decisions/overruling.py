@@ -26,8 +26,8 @@ from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import DECIDED
 from raftviz.core.sim.host import Host, Write
+from raftviz.core.sim.reason_forms.marks import as_fact
 from raftviz.core.sim.server_cluster import without_extra_check
-from raftviz.core.sim.wordings.marks import as_fact
 from raftviz.core.sim.world import VARIANT_ERRORS, World
 from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import receive

@@ -8,7 +8,7 @@ Teachers' lessons have no place in the course, so no word is too early for them.
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from raftviz.core.explain.decisions.decision_text import verdict_text
+from raftviz.core.explain.rule_checks.decision_text import verdict_text
 from raftviz.core.reference.glossary import GlossaryEntry, entry_of, words_in
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library import catalog

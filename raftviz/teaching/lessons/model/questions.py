@@ -6,7 +6,7 @@ from typing import Literal
 
 import attrs
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.scenario.raft_facts import UnknownAnswerError
 from raftviz.core.sim.actions.action import MessageSelector

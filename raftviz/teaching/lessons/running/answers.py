@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping
 from itertools import chain
 
-from raftviz.core.explain.decisions.decision_text import NO_AND_YES, is_yes
+from raftviz.core.explain.rule_checks.decision_text import NO_AND_YES, is_yes
 from raftviz.raft.addresses import name
 from raftviz.raft.sentences import say
 from raftviz.raft.variants import VARIANTS

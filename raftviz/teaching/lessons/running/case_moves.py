@@ -7,7 +7,7 @@ Raft's run, but what they do with these states is legal.
 from collections.abc import Iterator
 from itertools import islice
 
-from raftviz.core.explain.decisions.decision_replay import RaftComparison, compare_with_raft
+from raftviz.core.explain.rule_checks.decision_replay import RaftComparison, compare_with_raft
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.moves import PlayedMove, moves_until
 from raftviz.core.sim.events import ActionPerformed

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words import event_text
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.wordings import event_text
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.sim.actions import types as acts

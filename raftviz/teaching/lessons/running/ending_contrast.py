@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import combinations
 
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.properties.lost_tickets import lacks
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import name

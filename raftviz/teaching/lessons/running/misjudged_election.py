@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import attrs
 
 from raftviz.core.analysis.answers import elections_at
-from raftviz.core.explain.wordings.answer_text import candidacy_text
+from raftviz.core.explain.event_words.answer_text import candidacy_text
 from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.raft_facts import can_win
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement

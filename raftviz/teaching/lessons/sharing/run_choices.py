@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 import attrs
 
-from raftviz.core.explain.wordings.action_text import event_words
+from raftviz.core.explain.event_words.action_text import event_words
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.notability import is_notable
 from raftviz.core.session.session import Session

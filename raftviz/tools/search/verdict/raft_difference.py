@@ -10,8 +10,8 @@ import attrs
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import ChangeKind
-from raftviz.core.explain.wordings.change_words import LABELS
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
+from raftviz.core.explain.event_words.change_words import LABELS
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, count_quorum

@@ -10,9 +10,9 @@ from collections.abc import Sequence
 
 import attrs
 
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.explain.harms.visible_harm import VisibleHarm, concluding_harm, ticket_words
 from raftviz.core.explain.moves.story_text import move_text
-from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.liveness import ELECTION_TIMEOUTS, send_write, unused_client
 from raftviz.core.properties.properties import NO_PANIC

@@ -1,6 +1,6 @@
 """Say why a cluster with a written condition is stuck: what the condition last refused, unlike Raft's rule."""
 
-from raftviz.core.explain.decisions.decision_replay import RuleCall, replay_decision
+from raftviz.core.explain.rule_checks.decision_replay import RuleCall, replay_decision
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum

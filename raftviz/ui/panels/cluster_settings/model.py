@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.core.explain.wordings.setting_text import quality_of_server
+from raftviz.core.explain.event_words.setting_text import quality_of_server
 from raftviz.core.session.selection import Picked, PickedLink, PickedServer, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts

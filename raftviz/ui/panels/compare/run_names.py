@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from raftviz.core.compare.action_differences import action_differences
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison, Side
 from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.event_words.bug_text import bug_words
 from raftviz.core.explain.history.branch_titles import AS_IT_WAS, action_words, branch_title
-from raftviz.core.explain.wordings.bug_text import bug_words
 from raftviz.core.session.linked_cursors import BOTH_SIDES
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import ActionPerformed

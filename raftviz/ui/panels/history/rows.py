@@ -8,12 +8,12 @@ import attrs
 
 from raftviz.core.explain.captions.caption import Caption
 from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.event_words.action_text import act_sentence
+from raftviz.core.explain.event_words.clauses import as_sentence
 from raftviz.core.explain.events.wave_text import short_wave_text
 from raftviz.core.explain.history.branch_titles import action_words, branch_title
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.moves.titles import played_title
-from raftviz.core.explain.wordings.action_text import act_sentence
-from raftviz.core.explain.wordings.clauses import as_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.types import SetLatency, SetRequests, Whiteboard

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.reference.catalogue import CHANGES, Clause, place_of
 from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.cluster import CHANGEABLE, SetOption

@@ -3,7 +3,7 @@
 from collections.abc import Generator
 from typing import TYPE_CHECKING
 
-from raftviz.core.explain.decisions.decision_steps import deciding_rule
+from raftviz.core.explain.rule_checks.decision_steps import deciding_rule
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.actions import types as acts

@@ -8,7 +8,7 @@ from functools import partial
 
 from PySide6.QtCore import QUrl, Signal
 
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.reference.catalogue import CLAUSES, place_of
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES, Rule

@@ -5,7 +5,7 @@ from html import escape
 
 from raftviz.core.analysis.answers import Candidacy, EntryFate, PositionAnswers
 from raftviz.core.analysis.position_text import reading_remarks
-from raftviz.core.explain.wordings import answer_text
+from raftviz.core.explain.event_words import answer_text
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import Text, paragraph
 

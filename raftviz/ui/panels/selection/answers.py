@@ -18,8 +18,8 @@ from raftviz.core.analysis.answers import (
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.analysis.demonstration import DemonstrationError
 from raftviz.core.analysis.stated_size import size_conflict
+from raftviz.core.explain.event_words.answer_text import fate_text
 from raftviz.core.explain.majorities.elections import defeat_argument
-from raftviz.core.explain.wordings.answer_text import fate_text
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.moves import rests
 from raftviz.core.session.selection import PickedEntry, PickedServer

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from raftviz.core.explain.event_words.unknown_values import UNKNOWN
 from raftviz.core.explain.history.branch_titles import branch_title
-from raftviz.core.explain.wordings.unknown_values import UNKNOWN
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.history import Moment, State
 from raftviz.core.sim.host import Host

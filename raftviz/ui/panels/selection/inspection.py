@@ -6,8 +6,8 @@ from functools import partial
 import attrs
 
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.wordings.event_text import event_clause, field_name, paper_spelling
-from raftviz.core.explain.wordings.unknown_values import UNKNOWN
+from raftviz.core.explain.event_words.event_text import event_clause, field_name, paper_spelling
+from raftviz.core.explain.event_words.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedField, Subject
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.details import Detail

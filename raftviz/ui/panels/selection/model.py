@@ -2,12 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.explain.findings.committed_entries import committer, entry_of, is_shown
-from raftviz.core.explain.findings.receipts import is_rejected
-from raftviz.core.explain.findings.unsound_commits import unsound_committer
-from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
-from raftviz.core.explain.majorities.elections import holders_group
-from raftviz.core.explain.wordings.event_text import (
+from raftviz.core.explain.event_words.event_text import (
     ID_FIELDS,
     flight_title,
     is_unused_field,
@@ -15,9 +10,14 @@ from raftviz.core.explain.wordings.event_text import (
     message_field_text,
     message_fields,
 )
-from raftviz.core.explain.wordings.field_text import log_size, value_words
-from raftviz.core.explain.wordings.setting_text import setting_rows
-from raftviz.core.explain.wordings.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.event_words.field_text import log_size, value_words
+from raftviz.core.explain.event_words.setting_text import setting_rows
+from raftviz.core.explain.event_words.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.findings.committed_entries import committer, entry_of, is_shown
+from raftviz.core.explain.findings.receipts import is_rejected
+from raftviz.core.explain.findings.unsound_commits import unsound_committer
+from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
+from raftviz.core.explain.majorities.elections import holders_group
 from raftviz.core.session import selection
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.sim.clients.client import Client

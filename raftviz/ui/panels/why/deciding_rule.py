@@ -4,7 +4,7 @@ from html import escape
 
 from PySide6.QtCore import Qt
 
-from raftviz.core.explain.decisions.decision_steps import (
+from raftviz.core.explain.rule_checks.decision_steps import (
     ARROW,
     CHANGED,
     MARKS,

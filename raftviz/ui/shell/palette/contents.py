@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 import attrs
 
 from raftviz.core.analysis.position_text import read_position
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.offers.offer import Offer, leaves
 from raftviz.core.reference.catalogue.suppositions import SUPPOSITIONS, what_if_question
 from raftviz.core.reference.panel_titles import PanelId

@@ -9,10 +9,10 @@ from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QMouseEvent, QResizeEv
 from PySide6.QtWidgets import QFrame, QLabel
 
 from raftviz.core.explain.captions.caption import Caption
-from raftviz.core.explain.decisions.decision_steps import Decision, decider_prefix, decision_at
+from raftviz.core.explain.event_words.clauses import as_sentence
 from raftviz.core.explain.events.outcomes import protection_note, silence
 from raftviz.core.explain.pages.waiting_clients import waiting_note
-from raftviz.core.explain.wordings.clauses import as_sentence
+from raftviz.core.explain.rule_checks.decision_steps import Decision, decider_prefix, decision_at
 from raftviz.core.session.moves import rests
 from raftviz.core.session.significance import age_us
 from raftviz.core.session.steps import last_step

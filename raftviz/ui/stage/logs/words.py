@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Iterator
 
+from raftviz.core.explain.event_words.field_text import entry_words
+from raftviz.core.explain.event_words.unknown_values import UNKNOWN
 from raftviz.core.explain.findings.committed_entries import commits_at, entry_of
 from raftviz.core.explain.findings.member_changes import MemberChanges, change_at
-from raftviz.core.explain.wordings.field_text import entry_words
-from raftviz.core.explain.wordings.unknown_values import UNKNOWN
 from raftviz.core.session.selection import PickedCommit
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
 from raftviz.core.sim.secrecy.viewpoint import LAST, PREVIOUS

@@ -10,7 +10,7 @@ from typing import Protocol
 
 import attrs
 
-from raftviz.core.explain.wordings.message_words import message_words
+from raftviz.core.explain.event_words.message_words import message_words
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight

@@ -8,8 +8,12 @@ from typing import NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.message_words import (
+    DECIDING_FIELDS,
+    MessageWords,
+    stage_words,
+)
 from raftviz.core.explain.events.subject import SentenceSubject
-from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, MessageWords, stage_words
 from raftviz.core.sim.events import Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host

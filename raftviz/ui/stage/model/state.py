@@ -15,12 +15,12 @@ from typing import Literal
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.bug_text import WRONG_RULE, badge_words, lesson_badge
+from raftviz.core.explain.event_words.setting_text import badges_at
 from raftviz.core.explain.findings.election import ShownElection, shown_election
 from raftviz.core.explain.findings.receipts import rival_receipts, with_torn_tickets
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
-from raftviz.core.explain.wordings.bug_text import WRONG_RULE, badge_words, lesson_badge
-from raftviz.core.explain.wordings.setting_text import badges_at
 from raftviz.core.properties.lost_tickets import lost_bookings
 from raftviz.core.properties.properties import Violation
 from raftviz.core.session.moves import last_move

@@ -3,9 +3,8 @@
 from collections.abc import Iterator
 
 from raftviz.core.explain.captions.hidden_ideas import shown_text
-from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
-from raftviz.core.explain.wordings.bug_text import servers_with, title_of
-from raftviz.core.explain.wordings.event_text import (
+from raftviz.core.explain.event_words.bug_text import servers_with, title_of
+from raftviz.core.explain.event_words.event_text import (
     ID_FIELDS,
     field_name,
     flight_title,
@@ -15,9 +14,10 @@ from raftviz.core.explain.wordings.event_text import (
     message_fields,
     message_title,
 )
-from raftviz.core.explain.wordings.field_text import log_size
-from raftviz.core.explain.wordings.setting_text import differences_at
-from raftviz.core.explain.wordings.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.event_words.field_text import log_size
+from raftviz.core.explain.event_words.setting_text import differences_at
+from raftviz.core.explain.event_words.unknown_values import UNKNOWN, value_or_unknown
+from raftviz.core.explain.findings.vote_states import VOTE_STATES, Votes, vote_title, votes_for
 from raftviz.core.session import selection
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Lost
@@ -104,7 +104,7 @@ def _all_lines(state: StageState, time_us: float, picked: selection.Picked) -> T
 
 
 def _seen_lines(moment: Moment, picked: selection.Picked) -> Text:
-    from raftviz.core.explain.wordings.viewpoint_text import seen_server_text  # noqa: PLC0415 - only needed for decisions
+    from raftviz.core.explain.event_words.viewpoint_text import seen_server_text  # noqa: PLC0415 - only needed for decisions
 
     if isinstance(picked, selection.PickedMessage):
         flight = moment.state.flights.get(picked.flight_id)

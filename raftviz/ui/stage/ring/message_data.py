@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 import attrs
 import msgspec
 
-from raftviz.core.explain.wordings.message_words import MessageWords
+from raftviz.core.explain.event_words.message_words import MessageWords
 from raftviz.core.session import selection
 from raftviz.raft.addresses import Address
 from raftviz.ui.base.theme.geometry import Box

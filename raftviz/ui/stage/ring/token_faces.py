@@ -8,8 +8,8 @@ from math import ceil
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.message_words import MessageWords
 from raftviz.core.explain.findings.member_changes import MemberChanges, change_at
-from raftviz.core.explain.wordings.message_words import MessageWords
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Entry

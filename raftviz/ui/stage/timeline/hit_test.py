@@ -5,10 +5,10 @@ from typing import assert_never
 import attrs
 import numpy as np
 
-from raftviz.core.explain.wordings.action_text import event_words
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.event_text import flight_title, flight_words
-from raftviz.core.explain.wordings.unknown_values import value_or_unknown
+from raftviz.core.explain.event_words.action_text import event_words
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.event_text import flight_title, flight_words
+from raftviz.core.explain.event_words.unknown_values import value_or_unknown
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.sim.actions.types import MessageAction
 from raftviz.core.sim.events import ActionPerformed, Lost

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.core.session.selection import Picked
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import BY_INDEX, OpenDecision
@@ -18,9 +18,6 @@ from raftviz.teaching.lessons.running.solution_walk import StepPart
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.teaching.lessons.running.wrong_ideas import idea_error
 from raftviz.teaching.rounds.other_answer import other_answer
-from raftviz.ui.teaching.decisions.cards import INSTRUCTIONS, entry_answers
-from raftviz.ui.teaching.decisions.played_consequence import of_belief
-from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.export.case_pictures import prepared_case
 from raftviz.ui.teaching.export.page_html import text_tree
 from raftviz.ui.teaching.export.page_panels import PagePanels
@@ -36,6 +33,9 @@ from raftviz.ui.teaching.lessons.questions.point_answers import (
     point_answers,
     point_instruction,
 )
+from raftviz.ui.teaching.student_decisions.cards import INSTRUCTIONS, entry_answers
+from raftviz.ui.teaching.student_decisions.played_consequence import of_belief
+from raftviz.ui.teaching.student_decisions.played_idea import of_idea
 
 
 def tapped_answers(run: LessonRun, part: StepPart, answer: Answer) -> Mapping[Picked, float]:

@@ -11,9 +11,9 @@ from functools import lru_cache
 
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.field_text import entry_words
 from raftviz.core.explain.events.subject import SentenceSubject
 from raftviz.core.explain.findings.member_changes import MemberChange, change_at
-from raftviz.core.explain.wordings.field_text import entry_words
 from raftviz.core.session.stretch import Stretch
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED
 from raftviz.raft.log import Entry, Log

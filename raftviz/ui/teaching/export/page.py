@@ -14,8 +14,8 @@ from PySide6.QtGui import QFont
 
 from raftviz.core.explain.captions.caption import caption_at
 from raftviz.core.explain.captions.hidden_ideas import shown_text
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.explain.events.outcomes import outcome
-from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.properties import FIGURE_3, Violation
 from raftviz.core.reference.glossary import plain_meaning
 from raftviz.core.reference.variant_pages import description_parts

@@ -6,13 +6,6 @@ import attrs
 
 from raftviz.core.explain.captions.caption import Caption, caption_at
 from raftviz.core.explain.captions.hidden_ideas import shown_headline, shown_text
-from raftviz.core.explain.decisions.decision_steps import (
-    ARROW,
-    Decision,
-    decider_prefix,
-    decision_at,
-    notable_decision,
-)
 from raftviz.core.explain.events.outcomes import (
     Headline,
     milestone_headline,
@@ -23,6 +16,13 @@ from raftviz.core.explain.events.outcomes import (
 from raftviz.core.explain.history.chronicle import Chronicle
 from raftviz.core.explain.history.chronicle_lines import ChronicleLine
 from raftviz.core.explain.pages.waiting_clients import waiting_note
+from raftviz.core.explain.rule_checks.decision_steps import (
+    ARROW,
+    Decision,
+    decider_prefix,
+    decision_at,
+    notable_decision,
+)
 from raftviz.core.properties.properties import Violation
 from raftviz.core.reason_words.table import reason_phrase
 from raftviz.core.session.milestones import MilestoneKind

@@ -4,7 +4,7 @@ from collections.abc import Generator
 
 from PySide6.QtGui import QFont
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.decisions.decision import OpenDecision
@@ -20,11 +20,11 @@ from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 from raftviz.ui.stories.ending_diagrams import SHOW_CARDS, SHOW_DIAGRAM, SHOW_OTHER_RUN
 from raftviz.ui.stories.story import RunEnding, SideStory
-from raftviz.ui.teaching.decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP
-from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
-from raftviz.ui.teaching.decisions.played_consequence import of_decision
 from raftviz.ui.teaching.export.stage_pictures import StagePictures
 from raftviz.ui.teaching.lessons.questions.mistake_card import BACK_TO_LESSON, CONTINUE_WITH_RAFT
+from raftviz.ui.teaching.student_decisions.consequence_view import BOTH_ENDINGS, SAME_BAD_LUCK, SKIP
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of, missing_rule_text
+from raftviz.ui.teaching.student_decisions.played_consequence import of_decision
 
 _GOES_ON = "The run continues with Raft's answer."
 _WITHOUT_BAD_LUCK = "The run continues with Raft's answer, this time without the bad luck."

@@ -4,7 +4,7 @@ from itertools import count
 
 import attrs
 
-from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
+from raftviz.core.explain.rule_checks.decision_text import verdict_text, verdict_title
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph
@@ -21,11 +21,15 @@ from raftviz.teaching.slides.slide_text import slide_frame
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.stories.player import StorySearch
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
-from raftviz.ui.teaching.decisions.played_consequence import of_belief, of_belief_here, of_decision
-from raftviz.ui.teaching.decisions.played_idea import of_idea
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
 from raftviz.ui.teaching.lessons.control.fix_stories import trial_stories, verdict_of
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of, missing_rule_text
+from raftviz.ui.teaching.student_decisions.played_consequence import (
+    of_belief,
+    of_belief_here,
+    of_decision,
+)
+from raftviz.ui.teaching.student_decisions.played_idea import of_idea
 
 SEARCHING = "Working out what would happen…"
 OTHER_CLUSTER = "This is a different cluster."

@@ -1,8 +1,8 @@
 """The page of an event leads to the message or the action that has triggered it."""
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.events.outcomes import join_clauses, outcome
-from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.sim.clients import client
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.world import World

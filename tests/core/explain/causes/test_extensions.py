@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
 from raftviz.core.explain.causes.selected_event import event_of
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.events.outcomes import headline
-from raftviz.core.explain.wordings.event_text import event_sentence
 from raftviz.core.session.selection import PickedEvent, PickedMessage, PickedVote
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment

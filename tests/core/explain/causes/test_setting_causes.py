@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.wordings.setting_text import badges_at
+from raftviz.core.explain.event_words.setting_text import badges_at
 from raftviz.core.session.selection import PickedEvent
 from raftviz.core.sim.clients.client import DONE
 from raftviz.core.sim.history import Moment

@@ -3,8 +3,8 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.decisions.decision_steps import deciding_rule
 from raftviz.core.explain.pages.answers import answer_for
+from raftviz.core.explain.rule_checks.decision_steps import deciding_rule
 from raftviz.core.session.selection import PickedClient, PickedEvent, PickedValue, PickedViolation
 from raftviz.core.sim.secrecy.rules import Phase, Secrecy
 from raftviz.raft import reasons as why

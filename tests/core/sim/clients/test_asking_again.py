@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.action_text import event_words
+from raftviz.core.explain.event_words.action_text import event_words
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario

@@ -5,9 +5,9 @@ from random import Random
 import pytest
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.decisions import decision_text
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.history.chronicle import Chronicle
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.reason_words.table import reason_sentence, reason_title

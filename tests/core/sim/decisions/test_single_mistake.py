@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import answer_text, question_text
+from raftviz.core.explain.rule_checks.decision_text import answer_text, question_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES, OpenDecision

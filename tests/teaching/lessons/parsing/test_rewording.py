@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decisions import decision_text
+from raftviz.core.explain.rule_checks import decision_text
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.homework.assignment import read_assignment

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import NO_AND_YES
+from raftviz.core.explain.rule_checks.decision_text import NO_AND_YES
 from raftviz.teaching.lessons.model.final_test_numbers import name_of_test, question_id
 from raftviz.teaching.lessons.model.first_wordings import first_wording
 from raftviz.teaching.lessons.parsing.parser import read_lesson

@@ -1,6 +1,6 @@
 """Tests that a lesson hides the name of a bug until it has explained this bug."""
 
-from raftviz.core.explain.wordings.event_text import event_sentence
+from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.properties.properties import LEADER_COMPLETENESS
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.raft.addresses import STANDARD_NAMING

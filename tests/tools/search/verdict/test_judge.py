@@ -4,7 +4,7 @@ from typing import NoReturn
 
 import pytest
 
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.raft.variants.variant import Extension
 from raftviz.system.generators import result_of
 from raftviz.tools.search.verdict import judge as judging

@@ -1,6 +1,6 @@
 """Descriptions of the settings also count the servers that were created during the run."""
 
-from raftviz.core.explain.wordings.setting_text import badges_at
+from raftviz.core.explain.event_words.setting_text import badges_at
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session

@@ -8,7 +8,7 @@ from PySide6.QtGui import QTextDocumentFragment
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
-from raftviz.core.explain.decisions.decision_steps import decision_at
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.reference.rulebook import RULES, fired
 from raftviz.core.session.branch_simulator import MAX_EVENTS_A_TICK
 from raftviz.core.session.session import Session

@@ -6,9 +6,9 @@ from PySide6.QtWidgets import QApplication, QLabel
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.explain.captions.caption import Caption, event_caption
-from raftviz.core.explain.decisions.decision_steps import Decision, decision_at
 from raftviz.core.explain.events.outcomes import Headline, moment_headline
 from raftviz.core.explain.events.subject import NO_SUBJECT
+from raftviz.core.explain.rule_checks.decision_steps import Decision, decision_at
 from raftviz.core.properties.blocked_election import blocked_election
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment

@@ -7,7 +7,7 @@ import pytest
 
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.wordings.change_words import LABELS, UNSAVED_LABEL
+from raftviz.core.explain.event_words.change_words import LABELS, UNSAVED_LABEL
 from raftviz.core.sim.units import NEVER, duration_words, ms
 from raftviz.ui.base.theme.primitives import Figure
 from raftviz.ui.base.theme.theme import LIGHT

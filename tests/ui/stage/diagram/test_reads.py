@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.wordings.change_words import IGNORED_LABELS
+from raftviz.core.explain.event_words.change_words import IGNORED_LABELS
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from tests.core.session.stepped_runs import led

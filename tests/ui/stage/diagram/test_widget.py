@@ -16,7 +16,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.cli.run_source import RunSource
 from raftviz.core.changes.change import ChangeKind
 from raftviz.core.explain.captions.caption import event_caption
-from raftviz.core.explain.wordings.copy_tally import why_uncommitted
+from raftviz.core.explain.event_words.copy_tally import why_uncommitted
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Secrecy
 from raftviz.raft.reasons import COUNT_COPY, GRANT_VOTE

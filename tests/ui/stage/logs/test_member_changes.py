@@ -5,8 +5,8 @@ from functools import cache
 import attrs
 import pytest
 
+from raftviz.core.explain.event_words.message_words import stage_words
 from raftviz.core.explain.findings.member_changes import change_between
-from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.session.selection import PickedCommit
 from raftviz.core.sim.secrecy.rules import Secrecy, Viewpoint
 from raftviz.raft.addresses import STANDARD_NAMING

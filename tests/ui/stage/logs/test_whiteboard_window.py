@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QMenu
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Copy
 from raftviz.ui.shell.panel_table import PANELS
-from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
+from raftviz.ui.teaching.student_decisions.takeover_page import TakeoverPage
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.whiteboards import COMMITTED, WRITTEN, board, logs, play, server
 from tests.ui.panels.history.listed import click_row, rows

@@ -4,10 +4,10 @@ import attrs
 import pytest
 
 from raftviz.core.explain.captions.caption import resting_caption
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.explain.events.outcomes import moment_headline
 from raftviz.core.explain.harms.conflicts import harm_at
 from raftviz.core.explain.harms.violation_notes import NOTES
-from raftviz.core.explain.wordings.bug_text import title_of
 from raftviz.core.properties.assumptions import BROKEN_ASSUMPTION
 from raftviz.core.properties.properties import (
     COMMITTED_ENTRIES_KEPT,

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.wordings.bug_text import WRONG_RULE
+from raftviz.core.explain.event_words.bug_text import WRONG_RULE
 from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.ui.stage.model.state import quieted, stage_state
 from tests.core.sim.worlds import do

@@ -3,7 +3,7 @@
 import attrs
 import pytest
 
-from raftviz.core.explain.wordings.clauses import as_sentence
+from raftviz.core.explain.event_words.clauses import as_sentence
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.sentences import as_phrase
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft

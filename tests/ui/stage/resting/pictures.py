@@ -19,7 +19,7 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.teaching.decisions.played_consequence import of_decision
+from raftviz.ui.teaching.student_decisions.played_consequence import of_decision
 from tests.teaching.rounds.campaign import FIGURE_2_TOPICS
 from tests.ui.stage.resting.picture_check import SeenPicture
 

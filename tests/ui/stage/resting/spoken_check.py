@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.sim.units import NEVER
 
 _WORDS = {

@@ -1,6 +1,6 @@
 """The badge that names the changed rules."""
 
-from raftviz.core.explain.wordings.bug_text import badge_words
+from raftviz.core.explain.event_words.bug_text import badge_words
 from raftviz.raft.variants import VARIANTS
 from raftviz.ui.stage.bug_badge import rules_mark
 from raftviz.ui.stage.ring.layout import layout

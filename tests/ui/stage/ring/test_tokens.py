@@ -5,8 +5,8 @@ import pytest
 from msgspec.structs import replace
 
 from raftviz.core.explain.captions.caption import wave_caption
+from raftviz.core.explain.event_words.message_words import stage_words
 from raftviz.core.explain.events.subject import SentenceSubject, subject_of
-from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.waves import wave_at
 from raftviz.core.sim.details import BASIC_DETAILS

@@ -5,7 +5,7 @@ import re
 import numpy as np
 import pytest
 
-from raftviz.core.explain.wordings.action_text import event_words
+from raftviz.core.explain.event_words.action_text import event_words
 from raftviz.core.scenario.action_grammar import act_from_text, example_of
 from raftviz.core.session.int_columns import Columns
 from raftviz.core.sim.actions import types as acts

@@ -15,9 +15,9 @@ from raftviz.teaching.lessons.running.against_raft_offer import ChangedRuleWin, 
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.stories.story import SideStory, StoryStops
-from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT, AgainstRaftCard
 from raftviz.ui.teaching.lessons.control.against_raft_story import story_against_raft
+from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
 from tests.teaching.lessons.sample_lessons import lesson_file, start_lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.lesson_panel import click, panel, play, words

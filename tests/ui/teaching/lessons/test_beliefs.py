@@ -12,12 +12,12 @@ from raftviz.core.sim.actions.types import Elect
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.variants import PROGRESS, VARIANTS
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.ui.teaching.decisions.missing_rule import MissingRule
-from raftviz.ui.teaching.decisions.played_consequence import of_belief
 from raftviz.ui.teaching.lessons.cards.mistake_cards import BeliefCard, rule_widgets
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.pointers.harm_pointers import harm_pointers
 from raftviz.ui.teaching.lessons.questions.mistake_card import MistakeCard
+from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
+from raftviz.ui.teaching.student_decisions.played_consequence import of_belief
 from tests.teaching.lessons.sample_ideas import CURE, WINNERS
 from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
 from tests.ui.answering import give_answer, pass_story

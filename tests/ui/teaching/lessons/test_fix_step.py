@@ -8,7 +8,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome
-from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.lessons.cards.fix_cards import (
     LET_RAFTVIZ_ATTACK,
     TRY_ANOTHER,
@@ -16,6 +15,7 @@ from raftviz.ui.teaching.lessons.cards.fix_cards import (
     TrialCard,
 )
 from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, verdict_of
+from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
 from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, OTHERS, RAFTS, VETO
 from tests.teaching.lessons.sample_lessons import lesson_file
 from tests.ui.teaching.lessons.lesson_panel import click, panel, play, reopen, words

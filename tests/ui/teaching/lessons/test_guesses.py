@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.parsing.editions import edition_of

@@ -12,7 +12,7 @@ from raftviz.ui.stage.diagram.events.clients import ClientNotes
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
-from raftviz.ui.teaching.decisions.played_idea import refuting_story
+from raftviz.ui.teaching.student_decisions.played_idea import refuting_story
 
 pytestmark = [pytest.mark.usefixtures("qapp"), pytest.mark.slow]
 

@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.teaching.decisions.consequence_view import GrowingStory
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
+from raftviz.ui.teaching.student_decisions.consequence_view import GrowingStory
 from tests.teaching.lessons.running.sample_tasks import BOARD
 from tests.teaching.lessons.sample_hunts import HEAD, QUESTIONS, TASK
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson_file

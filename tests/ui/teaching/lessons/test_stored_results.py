@@ -12,8 +12,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.control.losses import ENDS_RESULTS
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 from tests.ui.teaching.lessons.challenge_window import place, words
 from tests.ui.user import Person, SharedWindow
 

@@ -5,15 +5,15 @@ import re
 import attrs
 import pytest
 
-from raftviz.core.explain.decisions.decision_steps import decision_at
-from raftviz.core.explain.wordings.message_words import stage_words
+from raftviz.core.explain.event_words.message_words import stage_words
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.sim.decisions.decision import YES
 from raftviz.core.sim.secrecy.viewpoint import PREVIOUS, as_seen, asked_flight
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
-from raftviz.ui.teaching.decisions.decision_stories import decision_story
+from raftviz.ui.teaching.student_decisions.decision_stories import decision_story
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
 from tests.ui.stage.diagram.sheets import labels_of, sheet_of
 

@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.explain.decisions.decision_text import verdict_line, verdict_text
+from raftviz.core.explain.rule_checks.decision_text import verdict_line, verdict_text
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions import decision as d

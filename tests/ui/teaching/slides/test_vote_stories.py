@@ -6,8 +6,8 @@ import pytest
 
 from raftviz.system.generators import result_of
 from raftviz.teaching.slides.class_question import asked_question
-from raftviz.ui.teaching.decisions.played_consequence import SAME_CLUSTER
 from raftviz.ui.teaching.slides.vote_stories import OTHER_CLUSTER, following_answer
+from raftviz.ui.teaching.student_decisions.played_consequence import SAME_CLUSTER
 from tests.ui.teaching.slides.class_votes import MOMENT, ask
 from tests.ui.teaching.slides.class_window import person
 from tests.ui.user import Person

@@ -7,7 +7,7 @@ from typing import TypeVar
 
 import attrs
 
-from raftviz.core.explain.wordings.bug_text import badge_words
+from raftviz.core.explain.event_words.bug_text import badge_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.moment_counts import hides_rules
 from raftviz.ui.base.theme.geometry import Box, LineSegment

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
+from raftviz.core.explain.event_words.copy_tally import tally_of
+from raftviz.core.explain.event_words.event_text import event_sentence, flight_words, lost_words
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.explain.events.outcomes import Headline, single_event_headline
-from raftviz.core.explain.wordings.copy_tally import tally_of
-from raftviz.core.explain.wordings.event_text import event_sentence, flight_words, lost_words
-from raftviz.core.explain.wordings.message_words import decision_of
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.fault_reasons import DECIDED

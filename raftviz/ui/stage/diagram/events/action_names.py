@@ -5,8 +5,8 @@ import attrs
 from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.event_words.action_text import event_words
 from raftviz.core.explain.moves.titles import move_title
-from raftviz.core.explain.wordings.action_text import event_words
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed, Lost

@@ -14,7 +14,7 @@ from itertools import pairwise
 import attrs
 
 from raftviz.core.explain.causes.fates import Fate
-from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.sim.actions.network import Heal, Restore
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import shown_log

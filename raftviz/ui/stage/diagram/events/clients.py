@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
+from raftviz.core.explain.event_words.change_words import LABELS
+from raftviz.core.explain.event_words.message_words import answered_command
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at, tickets_for_one_seat
-from raftviz.core.explain.wordings.change_words import LABELS
-from raftviz.core.explain.wordings.message_words import answered_command
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.clients.client import FOLLOW_HINT, Client

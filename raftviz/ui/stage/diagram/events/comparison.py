@@ -7,8 +7,8 @@ from msgspec.structs import replace
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of, shown_state
-from raftviz.core.explain.decisions.decision_steps import decision_at
-from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.explain.event_words.message_words import decision_of
+from raftviz.core.explain.rule_checks.decision_steps import decision_at
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host

@@ -6,8 +6,8 @@ from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.context import rank
 from raftviz.core.changes.detection import changes_of
-from raftviz.core.explain.wordings.change_words import LABELS, MISSING_LABELS, UNSAVED_LABEL
-from raftviz.core.explain.wordings.event_text import paper_spelling
+from raftviz.core.explain.event_words.change_words import LABELS, MISSING_LABELS, UNSAVED_LABEL
+from raftviz.core.explain.event_words.event_text import paper_spelling
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host

@@ -11,7 +11,7 @@ import attrs
 from raftviz.core.changes.change import SAVES
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import HEARTBEAT_IDS, kinds_of
-from raftviz.core.explain.wordings.message_words import DECIDING_FIELDS, decision_of
+from raftviz.core.explain.event_words.message_words import DECIDING_FIELDS, decision_of
 from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.servers import Timeout
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote

@@ -3,8 +3,8 @@
 import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.decisions.decision_replay import compare_with_raft
 from raftviz.core.explain.harms.conflicts import harm_at
+from raftviz.core.explain.rule_checks.decision_replay import compare_with_raft
 from raftviz.core.properties.properties import ELECTION_SAFETY
 from raftviz.core.reason_words.table import is_forbidden
 from raftviz.core.session.milestone_index import moment_after

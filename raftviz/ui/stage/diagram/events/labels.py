@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
-from raftviz.core.explain.wordings.change_words import (
+from raftviz.core.explain.event_words.change_words import (
     IGNORED_LABELS,
     INTERRUPTED_LABEL,
     LABELS,
@@ -16,7 +16,7 @@ from raftviz.core.explain.wordings.change_words import (
     UNSAVED,
     UNSAVED_LABEL,
 )
-from raftviz.core.explain.wordings.count_text import saving_words
+from raftviz.core.explain.event_words.count_text import saving_words
 from raftviz.core.reason_words.table import words_about, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.events import Delivered

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from raftviz.core.changes.change import INTERRUPTIONS, SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of, kinds_of
-from raftviz.core.explain.wordings.change_words import (
+from raftviz.core.explain.event_words.change_words import (
     LABELS,
     LABELS_WITH_TERMS,
 )

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
 from raftviz.core.explain.causes.fates import request_arrival, saved_responses, waiting_for_disk
-from raftviz.core.explain.wordings.message_words import decision_of
+from raftviz.core.explain.event_words.message_words import decision_of
 from raftviz.core.sim.actions.messages import Release
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record

@@ -8,10 +8,10 @@ import attrs
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import changes_of
+from raftviz.core.explain.event_words.message_words import MessageWords, stage_words
 from raftviz.core.explain.harms.conflicts import harm_at, is_direct_harm
 from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.explain.pages.answer import RollLine, WhyAnswer, WhyStep
-from raftviz.core.explain.wordings.message_words import MessageWords, stage_words
 from raftviz.core.properties.properties import (
     CURRENT_READS,
     EXACTLY_ONCE_EXECUTION,

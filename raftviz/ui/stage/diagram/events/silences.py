@@ -11,7 +11,7 @@ import attrs
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
-from raftviz.core.explain.wordings.change_words import LABELS
+from raftviz.core.explain.event_words.change_words import LABELS
 from raftviz.core.sim.events import Delivered, Lost, TimedOut
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host

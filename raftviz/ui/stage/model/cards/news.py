@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from raftviz.core.analysis.election_rules import ElectionRules
+from raftviz.core.explain.event_words.entry_words import entries_words
+from raftviz.core.explain.event_words.message_words import stage_words
 from raftviz.core.explain.findings.election import Prospect, ShownElection, election_at
 from raftviz.core.explain.findings.relevance import has_had_leader
 from raftviz.core.explain.findings.vote_states import votes_of
-from raftviz.core.explain.wordings.entry_words import entries_words
-from raftviz.core.explain.wordings.message_words import stage_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.decisions.decision import COMMIT, LEAD, READ
 from raftviz.core.sim.links.network import Flight

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from raftviz.core.explain.wordings.message_words import message_words
+from raftviz.core.explain.event_words.message_words import message_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Write
 from raftviz.core.sim.links.network import Flight

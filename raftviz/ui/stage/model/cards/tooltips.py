@@ -1,9 +1,9 @@
 """What the tooltips of cards and entries add to the painted values. They hide what the picture hides."""
 
+from raftviz.core.explain.event_words.copy_tally import CopyTally, tally_of, why_uncommitted
+from raftviz.core.explain.event_words.field_text import entry_words
+from raftviz.core.explain.event_words.unknown_values import value_or_unknown
 from raftviz.core.explain.findings.unsound_commits import unsound_committer
-from raftviz.core.explain.wordings.copy_tally import CopyTally, tally_of, why_uncommitted
-from raftviz.core.explain.wordings.field_text import entry_words
-from raftviz.core.explain.wordings.unknown_values import value_or_unknown
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.partial_state import UNKNOWN_COMMAND
@@ -32,7 +32,7 @@ def cell_details(state: StageState, row: LogRow, index: int) -> list[str]:
     """Return the lines that follow the description of an index in a row."""
     host, log = state.cluster.hosts[row.server], row.body.log
     if state.moment.secrecy.hides_cluster:
-        from raftviz.core.explain.wordings.viewpoint_text import seen_entry_text  # noqa: PLC0415 - only needed for decisions
+        from raftviz.core.explain.event_words.viewpoint_text import seen_entry_text  # noqa: PLC0415 - only needed for decisions
 
         if row.body.known is not None and index <= log.last_index:
             is_known = index <= row.body.known

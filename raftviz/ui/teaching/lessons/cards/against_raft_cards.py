@@ -14,10 +14,10 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.stories.player import StoryPlayer
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard, TaskCard
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 
 AGAINST_RAFT = "against-raft"
 """The name of the button."""

@@ -10,7 +10,6 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.answer_forms import choice_button
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
-from raftviz.ui.teaching.decisions.cards import verdict_label
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -20,6 +19,7 @@ from raftviz.ui.teaching.lessons.control.fix_stories import (
     shown_replay,
     verdict_of,
 )
+from raftviz.ui.teaching.student_decisions.cards import verdict_label
 
 LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
 

@@ -15,10 +15,10 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import WrappingButton, link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
-from raftviz.ui.teaching.decisions.consequence_view import WATCH, ConsequenceView
-from raftviz.ui.teaching.decisions.missing_rule import missing_rule
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard, explanation_label
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.student_decisions.consequence_view import WATCH, ConsequenceView
+from raftviz.ui.teaching.student_decisions.missing_rule import missing_rule
 
 PLAY_AGAIN, PLAY_FIRST_TRY = "Play my answer again", "Play my first answer again"
 

@@ -10,9 +10,9 @@ from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.stories.player import StoryPlayer
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.decisions.consequence_view import SKIP, WATCH, ConsequenceView
 from raftviz.ui.teaching.lessons.pointers.harm_pointers import harm_pointers
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointerOutline
+from raftviz.ui.teaching.student_decisions.consequence_view import SKIP, WATCH, ConsequenceView
 
 SHOW_DIAGRAM, SHOW_PICTURE = "See it as a diagram", "Back to the picture"
 

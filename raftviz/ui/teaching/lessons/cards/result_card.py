@@ -10,9 +10,9 @@ from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.stories.player import StoryPlayer
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 
 
 class ResultCard(StepCard):

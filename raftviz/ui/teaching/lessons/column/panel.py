@@ -31,7 +31,6 @@ from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.cards.boxes import ActionCounter, TaskCard
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.column.result_line import ResultLine
@@ -45,6 +44,7 @@ from raftviz.ui.teaching.lessons.column.step_page import StepPage
 from raftviz.ui.teaching.lessons.column.step_widgets import EVENT_LABEL
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import open_steps
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 
 if TYPE_CHECKING:
     from raftviz.ui.teaching.lessons.column.case_details import CaseDetails

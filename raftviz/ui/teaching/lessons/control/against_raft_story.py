@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.visible_harm import ticket_words, visible_harm
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
 from raftviz.core.properties import properties
 from raftviz.core.properties.lost_tickets import holder_and_loser, lost_bookings, witness_and_actor
 from raftviz.core.properties.properties import harmful

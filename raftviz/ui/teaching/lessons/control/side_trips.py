@@ -78,7 +78,7 @@ class SideTrips(QObject):
 
     def _play_decision(self, answer: "Answer") -> None:
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.decisions.decision_stories import play_mistake_story
+        from raftviz.ui.teaching.student_decisions.decision_stories import play_mistake_story
 
         run, controller = self._active.run, self._context.controller
         assert run is not None
@@ -96,7 +96,7 @@ class SideTrips(QObject):
 
     def _play_idea(self, answer: "Answer") -> bool:
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.decisions.played_idea import refuting_story
+        from raftviz.ui.teaching.student_decisions.played_idea import refuting_story
 
         run = self._active.run
         if run is None or (story := refuting_story(answer, run)) is None:
@@ -130,7 +130,7 @@ class SideTrips(QObject):
     def offer(self, answer: "Answer") -> None:
         """In a test, search for what a wrong decision causes, while the student reads its verdict."""
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.decisions.decision_stories import decision_story
+        from raftviz.ui.teaching.student_decisions.decision_stories import decision_story
 
         assert answer.decision is not None
         self.close()
@@ -147,7 +147,7 @@ class SideTrips(QObject):
 
         Afterwards, the stage shows the arrival with Raft's answer.
         """
-        from raftviz.ui.teaching.decisions.decision_stories import show_story
+        from raftviz.ui.teaching.student_decisions.decision_stories import show_story
 
         run = self._active.run
         if run is None:
@@ -166,7 +166,7 @@ class SideTrips(QObject):
     def play_belief(self, answer: "Answer", variant: str) -> None:
         """Play the story of a bug that an answer implies."""
         from raftviz.ui.stories.player import StoryPlayer
-        from raftviz.ui.teaching.decisions.played_consequence import of_belief
+        from raftviz.ui.teaching.student_decisions.played_consequence import of_belief
 
         self.close()
         player = StoryPlayer(self._context, self)

@@ -46,7 +46,7 @@ def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
 
 def _earns_retry(run: "LessonRun", mistake: "Answer") -> bool:
     """Return whether a wrong answer has a story, after which the student tries again."""
-    from raftviz.ui.teaching.decisions.played_idea import refutation  # noqa: PLC0415 - slow to import
+    from raftviz.ui.teaching.student_decisions.played_idea import refutation  # noqa: PLC0415 - slow to import
 
     if mistake.question.kind == "several" and run.current.tried(mistake.question):
         return False  # No combination of marks can be ruled out, so the tries might never end.

@@ -4,7 +4,7 @@ from functools import partial
 
 from PySide6.QtCore import Qt
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -13,19 +13,19 @@ from raftviz.ui.base.session.controller import SessionController
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, TASK_SCALE
-from raftviz.ui.teaching.decisions.cards import (
-    DecisionCard,
-    VerdictCard,
-    verdict_label,
-    what_if_links,
-)
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
-from raftviz.ui.teaching.decisions.missing_rule import change_of
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, explanation_label, sentence_label
 from raftviz.ui.teaching.lessons.cards.mistake_cards import replay_link, rule_widgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
+from raftviz.ui.teaching.student_decisions.cards import (
+    DecisionCard,
+    VerdictCard,
+    verdict_label,
+    what_if_links,
+)
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of
 
 FOLLOWS_RAFT = "The picture shows Raft's answer, not yours."
 GOES_ON = "The lesson continues with Raft's answer."

@@ -2,20 +2,20 @@
 
 from PySide6.QtWidgets import QWidget
 
-from raftviz.core.explain.decisions.decision_text import answer_line, verdict_title
+from raftviz.core.explain.rule_checks.decision_text import answer_line, verdict_title
 from raftviz.teaching.lessons.running.answers import answer_prose
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, text_label
 from raftviz.ui.stories.story import SideStory
-from raftviz.ui.teaching.decisions.cards import verdict_label
-from raftviz.ui.teaching.decisions.missing_rule import change_of
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard
 from raftviz.ui.teaching.lessons.cards.mistake_cards import rule_widgets
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.question_card import answered_question
+from raftviz.ui.teaching.student_decisions.cards import verdict_label
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of
 
 TRY_AGAIN = "Try again"
 CONTINUE_WITH_RAFT = "Continue with Raft's answer"

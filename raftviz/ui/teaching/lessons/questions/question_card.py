@@ -4,7 +4,7 @@ import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.paper_text import slide_question
@@ -23,7 +23,6 @@ from raftviz.ui.base.widgets.answer_forms import AnswerForm, ListForm, NumberFor
 from raftviz.ui.base.widgets.buttons import CodeButton, OptionButton, link_button, push_button
 from raftviz.ui.base.widgets.labels import EXPLANATION_SCALE, READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.teaching.decisions.cards import verdict_label
 from raftviz.ui.teaching.lessons.cards.boxes import (
     QuestionCard,
     explanation_label,
@@ -38,6 +37,7 @@ from raftviz.ui.teaching.lessons.questions.point_answers import (
     point_answers,
     point_instruction,
 )
+from raftviz.ui.teaching.student_decisions.cards import verdict_label
 
 YOUR_ANSWER = "your answer"
 RIGHT, WRONG = "✓ Correct.", "✗ Not correct."

@@ -20,11 +20,11 @@ from raftviz.tools.search.verdict.model import Safety, Verdict
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.stories.story import SideStory, generated_caption
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
 from raftviz.ui.teaching.slides.slide_show import SlideShow
 from raftviz.ui.teaching.slides.what_if.detours import Detours
 from raftviz.ui.teaching.slides.what_if.offer import WhatIfOffer
 from raftviz.ui.teaching.slides.what_if.slide_rules import USUAL_CHANGES, likely_changes
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 
 ANOTHER_RULE, ALL_RULES = "Another rule", "All rules"
 

@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.analysis.answers import PositionAnswers, possible_answers_at
 from raftviz.core.analysis.clusters import NoPositionError
-from raftviz.core.explain.wordings.answer_text import election_forecast, safety_forecast
+from raftviz.core.explain.event_words.answer_text import election_forecast, safety_forecast
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.moves import drops_until, is_within_move
 from raftviz.core.session.refusal import refusal_of

@@ -5,7 +5,7 @@ from html import escape
 from PySide6.QtCore import QRect, Qt
 from PySide6.QtWidgets import QLabel, QWidget
 
-from raftviz.core.explain.wordings.event_text import message_title
+from raftviz.core.explain.event_words.event_text import message_title
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Flight

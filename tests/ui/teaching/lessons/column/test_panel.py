@@ -9,7 +9,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings

@@ -12,10 +12,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.shell.lesson_view.step_height import find_long_steps
-from raftviz.ui.teaching.decisions.cards import VerdictCard
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
-from raftviz.ui.teaching.decisions.missing_rule import MissingRule
 from raftviz.ui.teaching.lessons.questions.decide_card import DecideCard, DecidedCard
+from raftviz.ui.teaching.student_decisions.cards import VerdictCard
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.handouts.handout_html import handout

@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.core.explain.decisions.decision_text import answer_line
+from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings

@@ -3,10 +3,10 @@
 from collections.abc import Collection
 
 from raftviz.core.changes.change import Change, ChangeKind
+from raftviz.core.explain.event_words.change_words import SAVED, SAVING, UNSAVED
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.copies import holders, is_uncounted_copy
 from raftviz.core.explain.findings.guarantees import guarantees_hold, has_secret_bug, may_cite
-from raftviz.core.explain.wordings.change_words import SAVED, SAVING, UNSAVED
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.session.milestones import MilestoneKind, counting_server

@@ -18,7 +18,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.stories.player import StoryPlayer, StorySearch
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import SideStory, stopped_at_harm
-from raftviz.ui.teaching.decisions.played_consequence import UNCOVERED, of_decision
+from raftviz.ui.teaching.student_decisions.played_consequence import UNCOVERED, of_decision
 
 
 def decision_story(

@@ -17,7 +17,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import obstacle_text
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.stories.player import StoryPlayer
-from raftviz.ui.teaching.decisions.decision_stories import decision_story, show_story
+from raftviz.ui.teaching.student_decisions.decision_stories import decision_story, show_story
 
 _MOST_TELLING = (d.STEP_DOWN, d.VOTE, d.LEAD, d.DELETE, d.COMMIT, d.ACCEPT, d.SAVE)
 """If a message leads to several decisions, the user makes the first of these."""

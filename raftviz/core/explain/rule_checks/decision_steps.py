@@ -11,11 +11,15 @@ import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.changes.detection import HEARTBEAT_IDS
-from raftviz.core.explain.decisions.decision_replay import DecisionReplay, RuleCall, replay_decision
-from raftviz.core.explain.decisions.decision_results import RESULT_CHECKS, Checks
-from raftviz.core.explain.decisions.rule_phrases import RulePhrases, StepPhrase
+from raftviz.core.explain.event_words.clauses import subject_name
 from raftviz.core.explain.findings.guarantees import has_secret_bug
-from raftviz.core.explain.wordings.clauses import subject_name
+from raftviz.core.explain.rule_checks.decision_replay import (
+    DecisionReplay,
+    RuleCall,
+    replay_decision,
+)
+from raftviz.core.explain.rule_checks.decision_results import RESULT_CHECKS, Checks
+from raftviz.core.explain.rule_checks.rule_phrases import RulePhrases, StepPhrase
 from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.reference.rulebook import fired
 from raftviz.core.sim.history import Moment, Record

@@ -1,7 +1,7 @@
 """The sentences with which a slide shows that a server or a client sends a request again."""
 
-from raftviz.core.explain.wordings.clauses import Voice, shared
-from raftviz.core.explain.wordings.sent_requests import retry_clause
+from raftviz.core.explain.event_words.clauses import Voice, shared
+from raftviz.core.explain.event_words.sent_requests import retry_clause
 from raftviz.core.session.moves import PlayedMove
 from raftviz.core.session.retries import sent_retries
 from raftviz.core.sim.clients.client import FOLLOW_HINT, RETRY, Client

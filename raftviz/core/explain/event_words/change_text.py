@@ -5,17 +5,17 @@ import attrs
 from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import UNSEEN
+from raftviz.core.explain.event_words import change_words as words
+from raftviz.core.explain.event_words import count_text
+from raftviz.core.explain.event_words.bug_text import reasons_with_values
+from raftviz.core.explain.event_words.change_words import WORDINGS, Wording
+from raftviz.core.explain.event_words.clauses import EventClause, Voice
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words, quoted_command
+from raftviz.core.explain.event_words.read_text import local_read_risk
 from raftviz.core.explain.findings.copies import is_retry, known_entries
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.findings.member_changes import change_between, members_after
 from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words, ticket_holder
-from raftviz.core.explain.wordings import change_words as words
-from raftviz.core.explain.wordings import count_text
-from raftviz.core.explain.wordings.bug_text import reasons_with_values
-from raftviz.core.explain.wordings.change_words import WORDINGS, Wording
-from raftviz.core.explain.wordings.clauses import EventClause, Voice
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words, quoted_command
-from raftviz.core.explain.wordings.read_text import local_read_risk
 from raftviz.core.reason_words.row import ReasonWords
 from raftviz.core.reason_words.table import reason_title, say_about, words_about, words_for
 from raftviz.core.session.milestones import Milestone, MilestoneKind

@@ -7,7 +7,7 @@ If the harm of an answer depends on the term in which the server acts, the answe
 
 from itertools import groupby
 
-from raftviz.core.explain.wordings.entry_words import entries_words
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.decisions.decision import OpenDecision
 from raftviz.core.sim.links.network import Flight

@@ -9,7 +9,7 @@ from raftviz.ui.panels.selection.commands import open_selection
 def _take_over(context: AppContext) -> None:
     server = context.controller.selected_server
     assert server is not None
-    from raftviz.ui.teaching.decisions import takeover, takeover_page  # noqa: PLC0415 - rare
+    from raftviz.ui.teaching.student_decisions import takeover, takeover_page  # noqa: PLC0415 - rare
 
     if sentence := takeover.obstacle(context.controller.session):
         context.controller.show_status(sentence)

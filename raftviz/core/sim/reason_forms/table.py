@@ -13,8 +13,8 @@ from raftviz.core.sim import fault_reasons as faults
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Network
-from raftviz.core.sim.wordings import doubts
-from raftviz.core.sim.wordings.doubts import Doubt, ReasonContext, by_any, by_own, only_secret
+from raftviz.core.sim.reason_forms import doubts
+from raftviz.core.sim.reason_forms.doubts import Doubt, ReasonContext, by_any, by_own, only_secret
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.reasons import Explanation, Reason, SentenceForm

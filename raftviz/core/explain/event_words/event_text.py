@@ -4,7 +4,7 @@ from collections.abc import Set
 from functools import partial
 from typing import assert_never
 
-from raftviz.core.explain.wordings.action_text import act_sentence, event_words
+from raftviz.core.explain.event_words.action_text import act_sentence, event_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.clients.client import Client

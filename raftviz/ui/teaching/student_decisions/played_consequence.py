@@ -10,7 +10,7 @@ from collections.abc import Generator
 
 import attrs
 
-from raftviz.core.explain.wordings.clauses import Voice
+from raftviz.core.explain.event_words.clauses import Voice
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session

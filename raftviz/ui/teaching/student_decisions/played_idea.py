@@ -28,8 +28,8 @@ from raftviz.ui.stories.ending_diagrams import (
 from raftviz.ui.stories.ending_tables import harm_tables
 from raftviz.ui.stories.session import ContinuationSession, side_checker
 from raftviz.ui.stories.story import RunEnding, SideStory
-from raftviz.ui.teaching.decisions.decision_stories import story_home, told_as_mistake
-from raftviz.ui.teaching.decisions.played_consequence import of_changed_rule
+from raftviz.ui.teaching.student_decisions.decision_stories import story_home, told_as_mistake
+from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 
 _OTHER_RESULT = "The same actions lead to a different result."
 

@@ -6,7 +6,7 @@ does not store this.
 
 import attrs
 
-from raftviz.core.explain.wordings.bug_text import bug_words
+from raftviz.core.explain.event_words.bug_text import bug_words
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed

@@ -16,11 +16,11 @@ from raftviz.raft.rules import RULES
 from raftviz.raft.sentences import Phrase
 from raftviz.tools.consequences.future import HARMS
 from raftviz.ui.stories.endings import EndingsView
-from raftviz.ui.teaching.decisions import takeover
-from raftviz.ui.teaching.decisions.cards import VerdictCard
-from raftviz.ui.teaching.decisions.decision_stories import show_story
-from raftviz.ui.teaching.decisions.missing_rule import MissingRule
-from raftviz.ui.teaching.decisions.takeover_page import TakeoverPage
+from raftviz.ui.teaching.student_decisions import takeover
+from raftviz.ui.teaching.student_decisions.cards import VerdictCard
+from raftviz.ui.teaching.student_decisions.decision_stories import show_story
+from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
+from raftviz.ui.teaching.student_decisions.takeover_page import TakeoverPage
 from tests.tools.consequences.decisions import CALM, last_decision
 from tests.ui.answering import give_answer
 from tests.ui.user import Person, SharedWindow

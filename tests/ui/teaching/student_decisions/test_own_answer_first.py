@@ -7,7 +7,7 @@ from PySide6.QtGui import QContextMenuEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu
 
-from raftviz.core.explain.decisions.decision_text import verdict_text, verdict_title
+from raftviz.core.explain.rule_checks.decision_text import verdict_text, verdict_title
 from raftviz.core.reason_words.table import reason_sentence
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, NO_ENTRY, YES
@@ -17,11 +17,11 @@ from raftviz.system.wide_text import SENTENCE_END
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.ui.teaching.decisions import decision_stories
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
 from raftviz.ui.teaching.lessons.questions.decide_card import WITHOUT_BAD_LUCK
 from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT, TRY_AGAIN
+from raftviz.ui.teaching.student_decisions import decision_stories
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD
 from tests.tools.consequences.campaign import wrong_answers

@@ -14,10 +14,10 @@ from raftviz.ui.base.widgets.buttons import link_button, option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout, row_layout
 from raftviz.ui.panels.selection.panel import SelectionView
-from raftviz.ui.teaching.decisions.cards import DecisionCard, VerdictCard, what_if_links
-from raftviz.ui.teaching.decisions.consequence_view import ConsequenceView
-from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule
-from raftviz.ui.teaching.decisions.takeover import Takeover
+from raftviz.ui.teaching.student_decisions.cards import DecisionCard, VerdictCard, what_if_links
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of, missing_rule
+from raftviz.ui.teaching.student_decisions.takeover import Takeover
 
 WAITING = (
     "The cluster pauses whenever a message needs a decision from you. If nothing happens, send a command to the "

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from PySide6.QtWidgets import QLabel, QWidget
 
-from raftviz.core.explain.decisions import decision_text as words
+from raftviz.core.explain.rule_checks import decision_text as words
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.decisions.decision import BY_INDEX, COMMIT, DELETE, OpenDecision
 from raftviz.raft.addresses import name

@@ -2,7 +2,7 @@
 
 import attrs
 
-from raftviz.core.explain.wordings.entry_words import entries_words
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host

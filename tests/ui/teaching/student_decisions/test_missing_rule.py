@@ -2,7 +2,7 @@
 
 import pytest
 
-from raftviz.core.explain.decisions.decision_text import known_facts
+from raftviz.core.explain.rule_checks.decision_text import known_facts
 from raftviz.core.reference.catalogue import CHANGES, place_of, raft_sentence
 from raftviz.core.sim.decisions.decision import (
     COMMIT,
@@ -12,7 +12,7 @@ from raftviz.core.sim.decisions.decision import (
 )
 from raftviz.core.sim.decisions.open_decisions import open_decisions
 from raftviz.raft.messages import AppendEntriesResponse
-from raftviz.ui.teaching.decisions.missing_rule import change_of, missing_rule_text
+from raftviz.ui.teaching.student_decisions.missing_rule import change_of, missing_rule_text
 from tests.core.sim.worlds import do, flights, led_by, wait
 from tests.tools.consequences.campaign import free_decision, further_round_decision, round_decision
 

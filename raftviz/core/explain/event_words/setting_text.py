@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from raftviz.core.explain.wordings.bug_text import title_of
+from raftviz.core.explain.event_words.bug_text import title_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import LinkQuality, Network
 from raftviz.core.sim.server_settings import (

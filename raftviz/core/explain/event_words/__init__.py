@@ -10,7 +10,7 @@ differ. Finally, a ``Voice`` writes the sentence, and calls the server that a st
 >>> session = Session.of_scenario(parse_scenario("raft 1\ncluster 3 seed=1\ntimeout S1\nrun 100ms"))
 >>> session.go_to_end()
 >>> from raftviz.core.changes.detection import changes_of
->>> from raftviz.core.explain.wordings import change_text, clauses, event_text
+>>> from raftviz.core.explain.event_words import change_text, clauses, event_text
 >>> moment = session.moment
 >>> print(event_text.event_sentence(moment.branch[6], moment.naming))
 S1 received a vote from S2.

@@ -7,8 +7,8 @@ import attrs
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.explain.wordings.clauses import EventClause
-from raftviz.core.explain.wordings.entry_words import distinct_entries_words
+from raftviz.core.explain.event_words.clauses import EventClause
+from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.session.retries import is_repeated
 from raftviz.core.session.significance import matters
 from raftviz.core.sim.history import Moment

@@ -8,9 +8,9 @@ from bisect import bisect_left
 import msgspec
 from msgspec.structs import replace
 
+from raftviz.core.explain.event_words.entry_words import entries_words
 from raftviz.core.explain.findings.member_changes import MemberChanges, changes_in_request
 from raftviz.core.explain.findings.receipts import result_words
-from raftviz.core.explain.wordings.entry_words import entries_words
 from raftviz.core.reason_words.table import words_about
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered

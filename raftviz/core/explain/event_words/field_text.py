@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from raftviz.core.explain.wordings.event_text import entry_content
+from raftviz.core.explain.event_words.event_text import entry_content
 from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.server_fields import NETWORK_FIELDS, SERVER_FIELDS
