@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import IO
 
 from raftviz.benchmarks.workload import Figures, seconds
-from raftviz.extras_table.logs import log_opening
+from raftviz.extras_loader.logs import log_opening
 
 LINES = 1_000_000
 _REPEATS = 3

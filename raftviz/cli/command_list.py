@@ -3,7 +3,7 @@
 A command's help is this summary, followed by the docstring of its function.
 """
 
-from raftviz import extras_table
+from raftviz import extras_loader
 
 SECTIONS: dict[str, dict[str, tuple[str, str]]] = {
     "For learning Raft": {
@@ -28,7 +28,7 @@ SECTIONS: dict[str, dict[str, tuple[str, str]]] = {
     },
     "For your own Raft code and logs": {
         "lab": ("raftviz.cli.lab:lab", "Write Raft's rules in Python and test your code."),
-        **extras_table.TERMINAL_COMMANDS,
+        **extras_loader.TERMINAL_COMMANDS,
     },
     "For running a real cluster": {
         "live": ("raftviz.cli.live:live", "Run a real cluster on this computer."),

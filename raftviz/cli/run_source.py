@@ -11,7 +11,7 @@ import click
 from raftviz.cli.option_types import IntRange
 from raftviz.cli.output import print_warning
 from raftviz.core.sim.details import USUAL_DETAILS, Details
-from raftviz.extras_table.logs import log_opening
+from raftviz.extras_loader.logs import log_opening
 from raftviz.files.document_kind import (
     LESSONS,
     DocumentKind,

@@ -1,1 +1,1 @@
-"""The report on logs and the check of other programs. Only ``raftviz.extras_table`` imports them."""
+"""The report on logs and the check of other programs. Only ``raftviz.extras_loader`` imports them."""

@@ -324,7 +324,7 @@ def _show_without_screen(session: "Session") -> int:
 
 
 def _print_report(names: Sequence[InputName]) -> int:
-    from raftviz.extras_table.logs import log_opening
+    from raftviz.extras_loader.logs import log_opening
 
     opening = log_opening(names)
     for _ in opening.working():

@@ -3,7 +3,7 @@
 Each feature lists its own commands in a ``commands`` module.
 """
 
-from raftviz import extras_table
+from raftviz import extras_loader
 from raftviz.ui.base.files import commands as file
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand
@@ -70,7 +70,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     *exams.COMMANDS,
     *writing.COMMANDS,
     *lab.COMMANDS,
-    *(command for commands in extras_table.parts("window commands") for command in commands),
+    *(command for commands in extras_loader.parts("window commands") for command in commands),
     WindowCommand(
         "palette", "Search…", "Help", ("Ctrl+P", "Ctrl+Shift+P"),
         "Open the command palette to ask a question, find a command, or paste logs.",

@@ -7,7 +7,7 @@ from PySide6 import QtGui
 from PySide6.QtCore import QEvent, QPoint, QSignalBlocker, Qt, QTimer
 from PySide6.QtWidgets import QApplication
 
-from raftviz import extras_table
+from raftviz import extras_loader
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.preferences import Preferences
@@ -139,7 +139,7 @@ class MainWindow(WindowParts):
         self.activities.add_part(self.canvas.planner.stop)
         self.opener = register(SessionOpener(context, self.filing))
         self.live = register(LiveController(context, self.filing))
-        for create in extras_table.parts("controller"):
+        for create in extras_loader.parts("controller"):
             register(create(context))
         self.lab = register(LabController(context, self.filing, self.opener))
         self.lessons = register(LessonController(context, self.progress))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import attrs
 
-from raftviz import extras_table
+from raftviz import extras_loader
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.session.app_context import AppContext
@@ -229,7 +229,7 @@ def _write_raft(context: AppContext) -> View:
 
 def _log_report(context: AppContext) -> View:
 
-    return extras_table.report_view_class()(context)
+    return extras_loader.report_view_class()(context)
 
 
 PANELS = (

@@ -36,7 +36,7 @@ from raftviz.ui.base.widgets.plain_text import with_full_stop
 
 if TYPE_CHECKING:
     from raftviz.core.sim.settings import Settings
-    from raftviz.extras_table.logs import LogOpening
+    from raftviz.extras_loader.logs import LogOpening
     from raftviz.files.page_file import PageOpening
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening

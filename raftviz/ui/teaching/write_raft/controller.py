@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, QStandardPaths, Signal
 from PySide6.QtWidgets import QFileDialog
 
-from raftviz import extras_table
+from raftviz import extras_loader
 from raftviz.core.compare.event_differences import ComparedBranch, Comparison
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
@@ -85,7 +85,7 @@ class LabController(QObject):
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
-        self.checks: extras_table.CheckController | None = None
+        self.checks: extras_loader.CheckController | None = None
         """Checks the user's own implementation. It is None until the user asks for a check."""
         self.is_others_code: Callable[[str], bool] = lambda _text: False
         """Returns whether the text of a file is the work of another student on this computer."""
@@ -143,7 +143,7 @@ class LabController(QObject):
     def ask_for_check(self) -> None:
         """Ask which implementation of Raft to check."""
         if self.checks is None:
-            self.checks = extras_table.check_controller_class()(self._context, self)
+            self.checks = extras_loader.check_controller_class()(self._context, self)
             self.checks.runs.target_changed.connect(self.changed)
         self.checks.ask_for_target()
 

@@ -5,7 +5,7 @@ from html import escape
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QWidget
 
-from raftviz import extras_table
+from raftviz import extras_loader
 from raftviz.core.session.session import Session
 from raftviz.teaching.write_raft.exercises import MARKS, correct_results, exercise_of
 from raftviz.teaching.write_raft.starting_code import signature_of
@@ -129,7 +129,7 @@ class LabView(View):
             context.actions["check-implementation"].trigger,
             context.actions["check-implementation"].statusTip(),
         )
-        self.check_page: extras_table.CheckPage | None = None
+        self.check_page: extras_loader.CheckPage | None = None
         self.duel = DuelCard(context, lab.duels)
         for button in (self.continue_button, self.cluster_button, self.watch_button):
             set_style_property(button, "primary", "true")
@@ -190,7 +190,7 @@ class LabView(View):
         checks = self.lab.checks
         is_shown = checks is not None and checks.runs.target is not None
         if checks is not None and self.check_page is None:
-            self.check_page = extras_table.check_page_class()(
+            self.check_page = extras_loader.check_page_class()(
                 checks, self.rule_wanted.emit, self.practice_wanted.emit
             )
             self.check_page.set_theme(self._theme)

@@ -14,7 +14,7 @@ import pytest
 def test_without_the_extras_the_window_plays_a_lesson(clone: Path, tmp_path: Path) -> None:
     for folder in ("raftviz", "assets", "docs", "lessons"):
         shutil.copytree(clone / folder, tmp_path / folder, ignore=shutil.ignore_patterns("extras"))
-    table = tmp_path / "raftviz" / "extras_table" / "__init__.py"
+    table = tmp_path / "raftviz" / "extras_loader" / "__init__.py"
     table.write_text(re.sub(r'.*"raftviz\.extras\..*\n', "", table.read_text("utf-8")), "utf-8")
     program = (
         "from importlib.util import find_spec; assert not find_spec('raftviz.extras')\n"
