@@ -28,7 +28,7 @@ from raftviz.teaching.lessons.library.source import (
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
 from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.slides.plan_check import picture_warnings
-from raftviz.ui.shell.lesson_view.step_height import find_long_steps
+from raftviz.ui.lesson_check.step_height import find_long_steps
 
 _SAMPLE_TESTS = NEW_TESTS[:2]
 """The numbers of two examples of the final test. The command ``raftviz lessons check`` also checks

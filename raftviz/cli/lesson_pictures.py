@@ -15,9 +15,9 @@ from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.library.source import LessonSource, LessonText
 from raftviz.ui.base.qt.image_file import save_png
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.lesson_check.pointer_check import check_pointers
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent, versions_of
 from raftviz.ui.screenshot import dispose, image_of, still_window
-from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent, versions_of
 
 _SIZE = (1280, 720)
 

@@ -23,9 +23,9 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.lesson_check.pointer_check import PointerCheck
+from raftviz.ui.lesson_check.resting_pictures import RestingPicture, WindowStudent
 from raftviz.ui.screenshot import dispose, still_window
-from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
-from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, WindowStudent
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places
 from tests.compat.stored_editions import stored, unpacked, with_keys
 from tests.compat.stored_outlines import outlined_owners

@@ -10,7 +10,7 @@ from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.answer_forms import ListForm, SelectedAnswer, choice_button
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.shell.lesson_view.step_height import _text_height
+from raftviz.ui.lesson_check.step_height import _text_height
 from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.pieces import NoteLook

@@ -35,5 +35,5 @@ Read in this order:
 2. ``view_updater`` updates the widgets when the session changes.
 3. Commands: ``command_table``, ``command_actions``, ``menu_bar`` and ``context_menu``.
 4. Panels: ``panel_table``, ``layouts``, ``places`` and ``place_sizes``.
-5. As needed: the folders ``lesson_view``, ``presenter`` and ``palette`` (the search), and ``announcer``.
+5. As needed: the folders ``presenter`` and ``palette`` (the search), and ``announcer``.
 """

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Qt
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QBoxLayout
 
 from raftviz.compat.layouts import open_panels_of
 from raftviz.core.reference.panel_titles import PanelId
@@ -29,7 +29,7 @@ from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.running.runner import LessonRun
-    from raftviz.ui.shell.lesson_view.view import LessonView
+    from raftviz.ui.teaching.lessons.window.view import LessonView
 
 # The lesson view is not needed at the start.
 # ruff: noqa: PLC0415
@@ -225,7 +225,7 @@ class Layouts(QObject):
             has_text = slide.has_column if slide else run is not None
             return WindowFacts(WindowMode.PRESENTER, has_text, self._named, is_slide=is_slide)
         if run is not None and self.is_focused:
-            from raftviz.ui.shell.lesson_view import sizes
+            from raftviz.ui.teaching.lessons.window import sizes
 
             named = sizes.shown_panels(run.lesson, run.current.step, self._named)
             has_room = bool(sizes.reserved_room(run.lesson))
@@ -256,10 +256,23 @@ class Layouts(QObject):
 
     def _show_lesson_view(self, *, shown: bool) -> None:
         if shown != self.is_focused:
-            from raftviz.ui.shell.lesson_view.view import LessonView
-
-            self.lesson_view = self.lesson_view or LessonView(self._window)
+            self.lesson_view = self.lesson_view or self._create_lesson_view()
             (self.lesson_view.enter if shown else self.lesson_view.leave)()
+
+    def _create_lesson_view(self) -> "LessonView":
+        from raftviz.ui.teaching.lessons.window.view import LessonView, WindowFrame
+
+        window = self._window
+        above = window.menu_bar.parentWidget()
+        top = above and above.layout()
+        assert isinstance(top, QBoxLayout)
+        frame = WindowFrame(
+            top,
+            (window.menu_bar, window.toolbar, window.statusBar()),
+            window.place_caption,
+            lambda idle: window.places.set_play_bar_idle(idle=idle),
+        )
+        return LessonView(window.context, frame)
 
     # Show what the arrangement has decided
 

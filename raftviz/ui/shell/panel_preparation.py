@@ -34,7 +34,7 @@ _LESSON_MODULES = (
     "ui.teaching.lessons.column.step_page",
     "ui.teaching.lessons.column.panel",
     "teaching.lessons.progress.carried_places",
-    "ui.shell.lesson_view.view",
+    "ui.teaching.lessons.window.view",
 )
 """The modules that a lesson needs. They come first, because most users begin with one."""
 

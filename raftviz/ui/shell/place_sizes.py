@@ -96,7 +96,7 @@ class PlaceSizes:
         if is_usual_column and arrangement.is_selection_large:
             below_top = _LOW_HISTORY
         if (run := self._lessons.run) is not None and self._lessons.active.view.is_focused:
-            from raftviz.ui.shell.lesson_view import sizes  # noqa: PLC0415 - not needed at start
+            from raftviz.ui.teaching.lessons.window import sizes  # noqa: PLC0415 - not needed at start
 
             width = sizes.text_column_width(run.lesson, window.width(), self.text_scale)
             reserved = sizes.reserved_room(run.lesson)

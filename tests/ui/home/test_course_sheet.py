@@ -11,7 +11,7 @@ from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_s
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.ui.home.tiles import CourseProgress
-from raftviz.ui.shell.lesson_view.bars import LessonBar
+from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from tests.teaching.lessons.sample_lessons import complete_steps
 from tests.ui.user import Person, SharedWindow
 

@@ -4,12 +4,12 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QApplication, QLabel
 
-from raftviz.ui.shell.lesson_view.step_height import WINDOW
-from raftviz.ui.shell.lesson_view.view import LessonView
+from raftviz.ui.lesson_check.step_height import WINDOW
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.lessons.column.step_operations import StepOperations
 from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
+from raftviz.ui.teaching.lessons.window.view import LessonView
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
 from tests.ui.user import Person
 

@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.shell.lesson_view.short_logs import has_short_logs
+from raftviz.ui.teaching.lessons.window.short_logs import has_short_logs
 from tests.teaching.lessons.sample_lessons import PREDICTION, lesson
 from tests.ui.shell.lesson_layout import file_with, view_of
 from tests.ui.user import Person

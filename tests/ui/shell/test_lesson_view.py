@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from raftviz.core.session.selection import PickedServer
 from raftviz.teaching.lessons.library.catalog import all_lessons
 from raftviz.teaching.lessons.model.step_needs import tools_of
-from raftviz.ui.shell.lesson_view.step_height import WINDOW, find_long_steps
+from raftviz.ui.lesson_check.step_height import WINDOW, find_long_steps
 from raftviz.ui.shell.panel_table import PANELS
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
 from tests.teaching.lessons.sample_lessons import CRASH, PREDICTION, lesson

@@ -7,7 +7,7 @@ from raftviz.core.reference.catalogue import raft_sentence
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.sim.actions.types import Copy, Crash, Elect
 from raftviz.ui.base.widgets.saved_file_buttons import SavedFileButtons
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent
 from raftviz.ui.stage.ring.partition_planner import HOW_TO_PARTITION
 from tests.ui.shell.lesson_layout import sentences_outside_column
 from tests.ui.user import Person

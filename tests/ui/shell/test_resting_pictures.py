@@ -3,7 +3,7 @@
 import pytest
 
 from raftviz.teaching.lessons.library.source import LessonText
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow

@@ -15,7 +15,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import ms
 from raftviz.ui.base.session.controller import SessionController
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent
 from raftviz.ui.stage.model.cards.table import LogRow, logs_table
 from raftviz.ui.stage.model.state import quieted, stage_state
 

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.lessons.parsing.editions import work_keys
 from raftviz.teaching.lessons.progress.evidence_replay import replay
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent
 from raftviz.ui.stage.logs.widget import LogsView
 from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
 from tests.core.explain.answer_texts import ask_why

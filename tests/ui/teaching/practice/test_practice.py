@@ -13,8 +13,8 @@ from raftviz.teaching.practice.schedule import Mastery
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from raftviz.teaching.rounds.round import draw_round
-from raftviz.ui.shell.lesson_view.bars import LessonBar
 from raftviz.ui.teaching.lessons.cards.boxes import TaskCard
+from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from tests.ui.answering import pass_story
 from tests.ui.user import Person, SharedWindow
 

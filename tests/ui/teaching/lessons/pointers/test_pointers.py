@@ -21,7 +21,7 @@ from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.folding import PassageFolder
 from raftviz.teaching.lessons.running.runner import LessonRun
-from raftviz.ui.shell.lesson_view.pointer_check import check_pointers
+from raftviz.ui.lesson_check.pointer_check import check_pointers
 from raftviz.ui.stage.model.cards import news
 from raftviz.ui.teaching.export.page_html import text_tree
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointed_places

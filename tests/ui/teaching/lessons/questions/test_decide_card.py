@@ -10,9 +10,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
-from raftviz.ui.shell.lesson_view.bars import LessonBar
-from raftviz.ui.shell.lesson_view.step_height import find_long_steps
+from raftviz.ui.lesson_check.step_height import find_long_steps
 from raftviz.ui.teaching.lessons.questions.decide_card import DecideCard, DecidedCard
+from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from raftviz.ui.teaching.student_decisions.cards import VerdictCard
 from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule

@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.teaching.lessons.model.pointing import targets_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.ui.lesson_check.curious_student import CuriousStudent, ExploredPicture, links_of
+from raftviz.ui.lesson_check.resting_pictures import WindowStudent
 from raftviz.ui.screenshot import image_of
 from raftviz.ui.shell.command_actions import CommandActions
-from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture, links_of
-from raftviz.ui.shell.lesson_view.resting_pictures import WindowStudent
 from tests.random_runs import runs
 
 

@@ -10,8 +10,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
-from raftviz.ui.shell.lesson_view.resting_pictures import versions_of
-from raftviz.ui.shell.lesson_view.step_height import find_long_steps
+from raftviz.ui.lesson_check.resting_pictures import versions_of
+from raftviz.ui.lesson_check.step_height import find_long_steps
 from tests.course import shipped_lessons
 from tests.ui.shell.lesson_layout import view_of
 from tests.ui.teaching.lessons.walk.lesson_walk import LessonWalk

@@ -4,7 +4,7 @@ from raftviz.teaching.lessons.markup.pointer_marks import pointers_in
 from raftviz.teaching.lessons.model.passages import is_narration
 from raftviz.teaching.lessons.model.pointers import read_pointer
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.ui.shell.lesson_view.pointer_check import PointerCheck
+from raftviz.ui.lesson_check.pointer_check import PointerCheck
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard

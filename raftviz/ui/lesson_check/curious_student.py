@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.markup.pointer_marks import POINTER, pointers_in
 from raftviz.teaching.lessons.model.blocks import Block, Prose, Solution, Task
 from raftviz.teaching.lessons.model.highlights import named_servers
 from raftviz.teaching.lessons.model.questions import Question
-from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, WindowStudent
+from raftviz.ui.lesson_check.resting_pictures import RestingPicture, WindowStudent
 from raftviz.ui.shell.main_window import MainWindow
 
 _STRAY_MOVES: dict[str, Callable[[Moment], Offer]] = {

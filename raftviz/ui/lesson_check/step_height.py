@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.model.step_needs import panels_of
 from raftviz.teaching.lessons.running.solution_walk import solving_lesson
 from raftviz.ui.base.theme.geometry import text_width
-from raftviz.ui.shell.lesson_view import sizes
+from raftviz.ui.teaching.lessons.window import sizes
 
 WINDOW = (1280, 720)
 

@@ -25,8 +25,8 @@ from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.pointers import TextPointer, read_pointer
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.markdown import pointers_in_html
-from raftviz.ui.shell.lesson_view.curious_student import CuriousStudent, ExploredPicture
-from raftviz.ui.shell.lesson_view.resting_pictures import RestingPicture, versions_of
+from raftviz.ui.lesson_check.curious_student import CuriousStudent, ExploredPicture
+from raftviz.ui.lesson_check.resting_pictures import RestingPicture, versions_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.teaching.lessons.pointers.pointed_places import pointer_holds
 from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointingLabel
