@@ -26,5 +26,5 @@ def test_the_first_lines_have_the_purpose_the_picture_and_the_commands(
 
 def test_the_readme_groups_the_guides_as_the_window_does(readme: str) -> None:
     rows = re.findall(r"^\| ([A-Z]\w+) \|(.*)", readme, re.MULTILINE)
-    groups = {reader: re.findall(r"guides/([\w-]+)\.md", links) for reader, links in rows}
-    assert groups == guides_by_reader()
+    groups = {reader: re.findall(r"docs/([\w-]+)\.md", links) for reader, links in rows}
+    assert groups == guides_by_reader() | {"Contributor": []}

@@ -22,7 +22,7 @@ from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.stage.playback import commands as time
 from raftviz.ui.stage.ring import commands as cluster
 from raftviz.ui.teaching.exams import commands as exams
-from raftviz.ui.teaching.export import commands as share
+from raftviz.ui.teaching.export import commands as export
 from raftviz.ui.teaching.homework import commands as homework
 from raftviz.ui.teaching.lessons.menus import commands as lessons
 from raftviz.ui.teaching.lessons.writing import commands as writing
@@ -49,7 +49,7 @@ def _show_shortcuts(context: AppContext) -> None:
 COMMANDS: tuple[WindowCommand, ...] = (
     *home.COMMANDS,
     *file.COMMANDS,
-    *share.COMMANDS,
+    *export.COMMANDS,
     *edit.COMMANDS,
     *cluster.COMMANDS,
     *decisions.COMMANDS,

@@ -116,7 +116,7 @@ def test_a_new_file_is_listed_and_links_lead_to_it(
     (tmp_path / "commands.md").write_text("# Commands\n\n[a](added.md#b) [c](gone.md) [d](../d.py)")
     (tmp_path / "added.md").write_text("# Added\n\n## B")
     for module in (guide_reader, guides_panel):
-        monkeypatch.setattr(module, "asset_path", lambda _, *name: tmp_path.joinpath(*name))
+        monkeypatch.setattr(module, "docs_path", tmp_path.joinpath)
     view = GuidesView()
     qtbot.addWidget(view)
     view.set_theme(LIGHT)
