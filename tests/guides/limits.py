@@ -94,11 +94,11 @@ LIMITS = {
             "teaching.lessons.parsing.chain_parser.MOST_LEADERS",
             "",
         ),
-        "maximum number of characters in the label of a server": (
+        "maximum number of characters in a server's label": (
             "teaching.lessons.parsing.label_parser.LONGEST_LABEL",
             "",
         ),
-        "maximum number of prepared positions of sliders": (
+        "maximum number of prepared slider positions": (
             "teaching.lessons.parsing.slider_parser.MOST_PREPARED",
             "",
         ),
@@ -106,7 +106,7 @@ LIMITS = {
             "teaching.lessons.parsing.idea_parser.MOST_SCENES",
             "",
         ),
-        "maximum number of events for each of these sentences": (
+        "maximum number of events per sentence of an idea": (
             "teaching.lessons.running.wrong_ideas._MOST_EVENTS",
             "",
         ),
@@ -118,11 +118,11 @@ LIMITS = {
         "maximum size of all images": ("teaching.lessons.parsing.pictures.MAX_BYTES", "MB"),
         "longest time in `within`": ("teaching.lessons.parsing.question_parser.MAX_WITHIN_US", "s"),
         "longest wait for the end of a slide": ("teaching.slides.slide_runs.LONGEST_US", "s"),
-        "maximum number of parts of a class plan": (
+        "maximum number of slides in a class plan": (
             "teaching.slides.class_plan.MAX_SLIDES",
             "",
         ),
-        "maximum size of the PDF file or picture of a slide": (
+        "maximum size of a slide's PDF or picture": (
             "teaching.slides.slide_pictures.MAX_BYTES",
             "MB",
         ),
@@ -130,7 +130,7 @@ LIMITS = {
             "teaching.lessons.model.final_test_numbers.MOST_QUESTIONS",
             "",
         ),
-        "maximum number of answers of a question": (
+        "maximum number of answers to a question": (
             "teaching.lessons.parsing.question_parser.MOST_ANSWERS",
             "",
         ),
