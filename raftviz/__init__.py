@@ -6,6 +6,14 @@ Python programs can use ``raftviz.Simulation``, ``raftviz.open``, ``raftviz.anal
     sim = raftviz.Simulation(servers=5, seed=7)
     sim.run_until("leader")
     sim.do("crash leader")
+
+``raft`` is the algorithm. ``core`` runs it in a simulated cluster and explains what happened, and ``live`` runs
+it in real processes. ``tools`` tries many runs, ``teaching`` builds lessons on them, and ``files`` opens and
+saves runs. People reach all this through the window (``ui``), the terminal (``cli``), or Python (``api``).
+
+``extras`` examines other Raft implementations, and ``extras_loader`` imports it on demand. ``compat`` reads
+files from earlier releases, ``bootstrap`` installs the dependencies, ``benchmarks`` measures speed, and
+``system`` has helpers that know nothing about Raft.
 """
 
 from typing import TYPE_CHECKING

@@ -1,4 +1,1 @@
-"""Helpers that know nothing of Raft: files, texts, processes, memory and terminals.
-
-These modules know nothing about Raft.
-"""
+"""Helpers that know nothing of Raft: files, texts, processes, memory and terminals."""

@@ -1,7 +1,26 @@
-"""Versions of the Raft algorithm with one typical bug each.
+"""Raft with one rule changed on purpose. The app calls a variant a *bug*.
 
-The algorithm calls the functions in a ``Rules`` object. To enable a bug, the simulator passes a
-different ``Rules`` object to the algorithm.
+The algorithm makes its decisions by calling the functions in a ``Rules`` object, so enabling a variant just
+means passing it different rules. Here, two votes out of four aren't enough for Raft, but they are for the bug:
+
+>>> from raftviz.raft import quorum, variants
+>>> four = quorum.Configuration((1, 2, 3, 4))
+>>> variants.variant_rules().quorum({1, 2}, four)
+False
+>>> variants.variant_rules("half_of_votes_wins").quorum({1, 2}, four)
+True
+
+Typical bug
+    A mistake people make when they implement Raft, like the one above. ``VARIANTS`` lists them.
+Alternative
+    A change that students ask about or make by mistake, such as ``many_votes``. Some are harmless.
+Condition
+    A rule the user writes, such as ``wins: votes >= 3``. That text is also the variant's name.
+Safety argument
+    Why Raft stays safe with a change. It's either written in the variant's docstring or built in ``proofs``.
+
+Start with ``variant``, then look at a few bugs in ``election``. The other kinds of variants are in
+``alternatives`` and ``conditions``.
 """
 
 from functools import lru_cache

@@ -1,1 +1,1 @@
-"""The guides, the legend and the glossary."""
+"""Help: the guides, the legend, the glossary, and Raft in ten pictures."""

@@ -1,1 +1,1 @@
-"""Plays a lesson in a hidden window for ``raftviz lessons check``, to check its pointers and save pictures."""
+"""Plays a lesson in a hidden window for ``raftviz lessons check``, to check what it shows and save pictures."""

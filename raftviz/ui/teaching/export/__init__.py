@@ -1,4 +1,4 @@
-r"""Shares a run with people who have no raftviz: as a page, an animation or a picture.
+r"""Export a run as a page, an animation, or a picture, for people who don't have raftviz.
 
 An export writes its file in small steps, so that the window keeps responding. It paints pictures and
 animations with the window's code. A browser cannot run this code, so for a page, the export goes through

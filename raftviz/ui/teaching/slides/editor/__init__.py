@@ -1,1 +1,1 @@
-"""The strip of pictures in which a teacher turns a played story into a slide or a lesson."""
+"""The slide editor: a strip of pictures where a teacher turns a played story into a slide or a lesson."""
