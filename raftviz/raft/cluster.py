@@ -27,32 +27,30 @@ class Options:
 
     The window and the guide to scenarios contain the following descriptions.
 
-    - ``no_op``: With “on”, a new leader first appends an empty entry to its log (§8).
-    - ``skip_terms``: How a leader searches for the last entry that its log and a follower's log have in
-      common. After each rejection, the leader goes back by a whole term (“on”) or by one entry (“off”)
-      (§5.3).
-    - ``batch``: The number of commands that a leader collects before it sends them to the followers.
-    - ``pipeline``: The maximum number of AppendEntries requests that a leader sends to a follower without
-      waiting for responses.
+    - ``no_op``: With “on”, a new leader starts by appending an empty entry to its log (§8).
+    - ``skip_terms``: How a leader finds the last entry it has in common with a follower. After each
+      rejection, it goes back a whole term (“on”) or one entry (“off”) (§5.3).
+    - ``batch``: How many commands a leader collects before sending them to its followers.
+    - ``pipeline``: How many AppendEntries requests a leader can send to a follower without waiting for a
+      response.
     - ``max_entries``: The maximum number of entries in one AppendEntries request.
-    - ``snapshot_every``: The number of applied entries after which a server takes a snapshot. With “off”,
-      servers take no snapshots by themselves.
-    - ``chunk``: The maximum number of bytes of a snapshot in one message. A leader sends a larger snapshot
-      in several messages.
-    - ``machine``: The replicated state machine: “map”, “counter”, “lock” or “seats”.
-    - ``pre_vote``: Before an election, a server asks the other servers whether they would vote for it. So a
-      server that returns after a network failure does not disturb the leader.
-    - ``check_quorum``: A leader becomes a follower if it does not receive responses from a majority. Servers
-      ignore vote requests while they receive messages from a leader.
-    - ``reads``: How servers answer commands that only read a value: “log”, “index”, “lease” or “local”.
-    - ``clock_drift``: The clock error that leaders expect if they answer reads with a lease. If the real
-      clock error is higher, reads can return old values.
-    - ``sessions``: With a limit, each client must open a session before it sends commands. If there are too
-      many sessions, the session that has not been used for the longest time expires. A new limit applies as
-      soon as a client opens the next session. By default, sessions never expire.
-    - ``campaign``: With “off”, a server votes, but never starts an election.
-    - ``parallel_write``: A leader sends an entry to its followers while it writes the entry to its own disk.
-      So it can commit the entry with the disks of the others, even if its own disk is slow (dissertation
+    - ``snapshot_every``: How many entries a server applies before it takes a snapshot. With “off”, servers
+      don't take snapshots on their own.
+    - ``chunk``: How many bytes of a snapshot fit in one message. Larger snapshots take several messages.
+    - ``machine``: The replicated state machine: “map”, “counter”, “lock”, or “seats”.
+    - ``pre_vote``: Before starting an election, a server asks the others whether they'd vote for it. That
+      way, a server that rejoins after a network failure doesn't disrupt the leader.
+    - ``check_quorum``: A leader steps down if it stops hearing from a majority. Servers ignore vote
+      requests as long as they're hearing from a leader.
+    - ``reads``: How servers answer read-only commands: “log”, “index”, “lease”, or “local”.
+    - ``clock_drift``: How much clock error a leader allows for when it answers reads with a lease. If the
+      real error is larger, reads can be stale.
+    - ``sessions``: With a limit, each client has to open a session before sending commands. If there are
+      too many sessions, the least recently used one expires. A new limit takes effect the next time a
+      client opens a session. By default, sessions never expire.
+    - ``campaign``: With “off”, a server votes but never starts an election.
+    - ``parallel_write``: A leader sends an entry to its followers while it's still writing that entry to
+      its own disk. If its disk is slow, the followers' copies can be enough to commit (dissertation
       §10.2.1).
     """
 

@@ -70,9 +70,9 @@ def session_limit(text: str) -> int:
 class KeyValueMachine:
     """A map from keys to values.
 
-    “x=1” sets the value of x, “get x” reads it, and “del x” or “x=” deletes it. “append x 1” adds 1 at the
-    end of the value. “cas x 1 2” (compare and swap) changes the value to 2, but only if it is 1. “cas x - 2”
-    sets the value only if x has none. Keys and values cannot contain spaces.
+    “x=1” sets x, “get x” reads it, and “del x” or “x=” deletes it. “append x 1” adds 1 to the end of the
+    value. “cas x 1 2” (compare and swap) changes the value to 2, but only if it's 1. “cas x - 2” only sets
+    x if it has no value. Keys and values can't contain spaces.
     """
 
     values: Mapping[str, str] = attrs.field(factory=dict)
@@ -152,7 +152,7 @@ class CounterMachine:
 
 @attrs.frozen
 class LockMachine:
-    """A lock. “lock C1” acquires the lock for C1 if it is free, and “unlock C1” releases it."""
+    """A lock. “lock C1” acquires the lock for C1 if it's free, and “unlock C1” releases it."""
 
     holder: str = ""
 

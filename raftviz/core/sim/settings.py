@@ -30,47 +30,45 @@ class Settings:
 
     The guide to scenarios contains the following descriptions.
 
-    - ``members``: The number of servers that are members at the start. With 3, the members are S1, S2
-      and S3. The other servers can join later. By default, all servers are members.
-    - ``seed``: The number on which all random events depend. The same seed always gives the same run.
-    - ``latency_us``: The time that a message needs to reach its receiver.
-    - ``election_timeout_us``: The range of election timeouts. Each server chooses a random time in this
-      range.
-    - ``heartbeat_us``: The time between two heartbeats of a leader. If it is not shorter than the election
-      timeout, followers start elections although the leader works.
-    - ``disk_us``: The time that a server needs to write to its disk.
+    - ``members``: How many servers start out as members. With 3, the members are S1, S2, and S3, and the
+      others can join later. By default, every server is a member.
+    - ``seed``: The starting point for all random numbers. The same seed always gives the same run.
+    - ``latency_us``: How long a message takes to arrive.
+    - ``election_timeout_us``: Each server picks its election timeout at random from this range.
+    - ``heartbeat_us``: The time between a leader's heartbeats. Unless it's shorter than the election
+      timeout, followers start elections even when the leader is fine.
+    - ``disk_us``: How long a disk write takes.
     - ``loss``: The percentage of messages that are lost.
     - ``duplicate``: The percentage of messages that arrive twice.
-    - ``reorder``: The percentage of messages that are delayed, so that later messages can arrive first.
-    - ``requests_us``: The time between two requests of a client that sends requests regularly. With
-      “off”, clients send only the requests in the scenario.
-    - ``client_timeout_us``: How long a client waits for a response before it sends its request to another
+    - ``reorder``: The percentage of messages that are delayed so later ones can arrive first.
+    - ``requests_us``: The time between a client's periodic requests. With “off”, clients only send the
+      requests in the scenario.
+    - ``client_timeout_us``: How long a client waits for a response before it tries another server.
+    - ``retries_in_turn``: Whether a client that gets no response tries every server in turn. With “off”, it
+      tries the server after the last one it asked, so it may never find the leader. A saved run without
+      this setting uses “off”.
+    - ``rechecks``: Whether a server checks for a majority again on the next response after a wrong decision
+      kept it from committing or becoming leader. With “off”, it waits for a new copy or vote. A saved run
+      without this setting uses “off”.
+    - ``remembers_leader``: Whether a follower that grants a late vote remembers when it last heard from its
+      leader. With “off”, it can help elect another leader during a lease. A saved run without this setting
+      uses “off”.
+    - ``inherits_links``: Whether an action like “latency 80ms for S1” also applies to S1's links to servers
+      created later. A saved run without this setting uses “off”.
+    - ``limits_protection``: Whether servers stop ignoring vote requests once their leader isn't working. A
+      leader stops when it hasn't heard from a majority for an election timeout. A follower stops when the
+      candidate has an entry from a later term. With “off”, a deposed leader can block elections forever. A
+      saved run without this setting uses “off”.
+    - ``ignores_removed``: Whether a leader that isn't hearing from a majority still ignores vote requests
+      from a removed server whose log is no newer. With “off”, that server can depose a leader with slow
+      followers. A saved run without this setting uses “off”.
+    - ``answers_only_asked``: Whether a server only answers requests it has received since it last started.
+      With “off”, a leader sends a result for every command it applies, even if the client asked another
       server.
-    - ``retries_in_turn``: Whether a client without a response tries all servers in turn. With “off”, it
-      tries the server after the one that it asked last, so it may never find the leader. In a saved
-      run without this setting, the value is “off”.
-    - ``rechecks``: Whether a server that a wrong decision kept from committing or leading checks its
-      majority again at the next response. With “off”, it waits for a new copy or vote. In a saved
-      run without this setting, the value is “off”.
-    - ``remembers_leader``: Whether a follower that grants a late vote still knows when it last heard from
-      its leader. With “off”, it can then help to elect another leader during a lease. In a saved run
-      without this setting, the value is “off”.
-    - ``inherits_links``: Whether an action such as “latency 80ms for S1” also applies to the links between
-      S1 and servers that are created later. In a saved run without this setting, the value is “off”.
-    - ``limits_protection``: Whether servers stop ignoring vote requests if their leader no longer works. A
-      leader stops if no majority has responded for an election timeout. A follower stops if the candidate
-      has an entry of a later term. With “off”, a deposed leader can prevent elections forever. In a saved
-      run without this setting, the value is “off”.
-    - ``ignores_removed``: Whether a leader to which no majority responds still ignores the vote requests of
-      a removed server whose log is no newer. With “off”, this server can depose a leader whose followers
-      are slow. In a saved run without this setting, the value is “off”.
-    - ``answers_only_asked``: Whether a server answers only the requests that it has received since its last
-      start. With “off”, a leader sends a result for each command that it applies, even if the client has
-      asked another server.
-    - ``interrupts_writes``: Whether a move or a wrong decision can interrupt a disk write that needs no
-      time. With “off”, a move can hold a write only on a disk with a delay.
-    - ``batch_us``: The longest time for which a leader collects commands before it sends them together.
-    - ``drift``: The maximum clock error. With 5%, a clock can be up to 5% too fast or too slow.
+    - ``interrupts_writes``: Whether a move or a wrong decision can interrupt an instant disk write. With
+      “off”, a move can only hold a write if the disk has a delay.
+    - ``batch_us``: The longest a leader waits for more commands before it sends a batch.
+    - ``drift``: The maximum clock error. With 5%, a clock can run up to 5% too fast or too slow.
     """
 
     servers: int = 5

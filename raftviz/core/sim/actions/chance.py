@@ -15,10 +15,10 @@ from raftviz.raft.server import Leader
 
 @attrs.frozen
 class Reseed(Action):
-    """Use other random numbers from now on. Each number gives another possible future.
+    """Switch to different random numbers from now on. Each number gives a different future.
 
-    Messages in flight, disk writes and running timers keep their end. With “fresh-timers”, the action
-    “redraw-timer” follows for each server whose election timer runs.
+    Messages in flight, disk writes, and running timers aren't affected. With “fresh-timers”, every running
+    election timer is also redrawn, as in “redraw-timer”.
     """
 
     number: SeedNumber
@@ -43,10 +43,10 @@ class Reseed(Action):
 
 @attrs.frozen
 class RedrawTimer(ServerAction):
-    """Draw the running election timeout of a server again.
+    """Pick a new random timeout for a server's running election timer.
 
-    The timer keeps its start, and never expires before the present. Use “reseed” first to choose the
-    random numbers.
+    The timer keeps its start time and never expires in the past. Use “reseed” first to choose the random
+    numbers.
     """
 
     word = "redraw-timer"

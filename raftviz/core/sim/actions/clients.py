@@ -29,9 +29,9 @@ NO_REGULAR_REQUESTS = "no client is sending periodic writes"
 
 @attrs.frozen
 class Request(Action):
-    """Send a command from a client to a server. Without “to”, the client chooses the server.
+    """Send a command from a client to a server. Without “to”, the client picks the server.
 
-    With “wait” after the server, the client follows redirections, but repeats its request only after “wake”.
+    With “wait” after the server, the client follows redirects but doesn't retry until you “wake” it.
     """
 
     command: action.CommandText
@@ -117,11 +117,10 @@ def _idle_client(context: ActionContext, number: int) -> Client:
 
 @attrs.frozen
 class Wake(Action):
-    """Make a client send its next request now, or repeat a request without a response.
+    """Make a client send its next request now, or retry one that hasn't been answered.
 
-    With “to”, a waiting client repeats its request to this server. With “wait”, it then waits for the
-    next “wake”. Otherwise, it tries other servers after a timeout. With “wait” but without “to”, the
-    client only stops its timeout.
+    With “to”, it retries with that server and tries others after a timeout. Add “wait” to make it wait for
+    the next “wake” instead. With only “wait”, the client sends nothing and stops its timer.
     """
 
     client: action.AnyClient

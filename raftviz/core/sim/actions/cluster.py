@@ -50,7 +50,7 @@ def asked_leader(context: ActionContext, chosen: Target | None) -> Host:
 class CreateServer(Action):
     """Start a new server with an empty disk and the next number, such as S6 in a cluster of five.
 
-    It becomes a member when “members” names it. During a partition, it reaches no other server.
+    It isn't a member until you list it in “members”. During a partition, it can't reach any other server.
     """
 
     word = "new-server"
@@ -73,9 +73,9 @@ class CreateServer(Action):
 
 @attrs.frozen
 class ChangeMembers(Action):
-    """Ask the leader to make these servers the voting members of the cluster.
+    """Ask the leader to make these servers the cluster's voting members.
 
-    If several servers are leaders, “to” chooses one of them.
+    If there's more than one leader, pick one with “to”.
     """
 
     voters: Targets
@@ -98,9 +98,9 @@ class ChangeMembers(Action):
 
 @attrs.frozen
 class SetLearners(Action):
-    """Ask the leader to make exactly these servers learners, which receive the log but have no vote.
+    """Ask the leader to make exactly these servers learners, which receive the log but can't vote.
 
-    They stay learners until “members” names them. “learners none” removes all learners.
+    They stay learners until you list them in “members”. “learners none” removes all learners.
     """
 
     learners: Learners
@@ -123,9 +123,9 @@ class SetLearners(Action):
 
 @attrs.frozen
 class TransferLeadership(ServerAction):
-    """Ask the leader to make another server the leader.
+    """Ask the leader to transfer leadership to this server.
 
-    If several servers are leaders, “from” chooses one of them.
+    If there's more than one leader, pick one with “from”.
     """
 
     server: Target | None = attrs.field(default=None, metadata={"after": "from"})
@@ -163,10 +163,10 @@ CHANGEABLE: dict[str, tuple[bool | int | str, ...]] = {
 
 @attrs.frozen
 class SetOption(Action):
-    """Change an option, for all servers or for one server.
+    """Change an option.
 
-    The options are pre_vote, check_quorum, campaign and parallel_write (on or off), reads (log, index,
-    lease or local), and sessions (a number or off).
+    The options are pre_vote, check_quorum, campaign, and parallel_write (on or off), reads (log, index,
+    lease, or local), and sessions (a number or off).
     """
 
     name: OptionName

@@ -19,9 +19,9 @@ from raftviz.raft.messages import message_name
 
 @attrs.frozen
 class Decide(MessageAction):
-    """Deliver a message now, and make one decision of its receiver.
+    """Deliver a message now and make one of the receiver's decisions for it.
 
-    The server follows this answer even if Raft would give another one.
+    The server follows your answer even if Raft would decide differently.
     """
 
     decision: action.DecisionName = attrs.field(metadata={"after": "with"})

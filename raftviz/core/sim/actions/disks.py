@@ -59,7 +59,7 @@ class Tear(ServerAction):
 
 @attrs.frozen
 class Damage(ServerAction):
-    """Change one bit on a server's disk. The server detects the error when it restarts."""
+    """Flip one bit on a server's disk. The server detects the corruption when it restarts."""
 
     word = "damage"
     phrase = "damage {target}'s disk"
@@ -78,7 +78,7 @@ class Damage(ServerAction):
 
 @attrs.frozen
 class Backup(ServerAction):
-    """Copy the data on a server's disk. The copy replaces the previous backup of this server."""
+    """Back up a server's disk, replacing its previous backup."""
 
     word = "backup"
     phrase = "back up {target}'s disk"
@@ -129,7 +129,7 @@ class _ReplaceData(ServerAction):
 
 @attrs.frozen
 class Wipe(_ReplaceData):
-    """Empty the disk of a crashed server. Raft assumes that this never happens."""
+    """Erase a crashed server's disk. Raft assumes this never happens."""
 
     word = "wipe"
     phrase = "wipe {target}'s disk"
@@ -142,7 +142,7 @@ class Wipe(_ReplaceData):
 
 @attrs.frozen
 class RestoreBackup(_ReplaceData):
-    """Replace the data on the disk of a crashed server with its backup. All newer data is lost."""
+    """Restore a crashed server's disk from its backup. Anything newer is lost."""
 
     word = "restore-backup"
     phrase = "restore {target}'s backup"
@@ -165,7 +165,7 @@ def _summary(data: Persistent) -> dict[str, int]:
 
 @attrs.frozen
 class FillDisk(ServerAction):
-    """Fill a server's disk. Writes to this disk wait until it has free space again."""
+    """Fill a server's disk. Writes wait until there's free space again."""
 
     word = "fill-disk"
     phrase = "fill {target}'s disk"
@@ -181,7 +181,7 @@ class FillDisk(ServerAction):
 
 @attrs.frozen
 class FreeDisk(ServerAction):
-    """Free space on a full disk."""
+    """Free up space on a full disk."""
 
     word = "free-disk"
     phrase = "free up space on {target}'s disk"
@@ -199,7 +199,7 @@ class FreeDisk(ServerAction):
 
 @attrs.frozen
 class FailWrite(ServerAction):
-    """Make a server's next disk write fail once. The server then repeats the write."""
+    """Make a server's next disk write fail once. The server then retries it."""
 
     word = "fail-write"
     phrase = "make {target}'s next disk write fail"
@@ -231,7 +231,7 @@ class FinishWrite(ServerAction):
 
 @attrs.frozen
 class FailApply(ServerAction):
-    """Make the next command that a server applies fail once."""
+    """Make a server fail once when it applies its next command."""
 
     word = "fail-apply"
     phrase = "make {target}'s next command fail"

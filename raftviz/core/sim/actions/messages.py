@@ -134,10 +134,9 @@ def without_message_id(act: Action) -> Action:
 
 @attrs.frozen
 class Drop(MessageAction):
-    """Drop a message in flight, so that it does not arrive.
+    """Drop a message in flight, so it never arrives.
 
-    “*” means any server. If several messages match, NTH selects one of them: “2nd” is the
-    second oldest.
+    “*” means any server. If several messages match, pick one with NTH: “2nd” is the second oldest.
     """
 
     word = "drop"
@@ -214,9 +213,9 @@ class Deliver(MessageAction):
 
 @attrs.frozen
 class Hold(MessageAction):
-    """Hold a message in flight until it is released, delivered or dropped.
+    """Hold a message in flight until you release, deliver, or drop it.
 
-    NTH does not count messages that are already held.
+    NTH skips messages that are already held.
     """
 
     word = "hold"
@@ -230,7 +229,7 @@ class Hold(MessageAction):
 
 @attrs.frozen
 class Release(MessageAction):
-    """Release a held message. NTH counts only held messages."""
+    """Release a held message. NTH only counts held messages."""
 
     word = "release"
     activity = "release messages"

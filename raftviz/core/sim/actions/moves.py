@@ -54,9 +54,9 @@ def whiteboard_obstacle(settings: Settings, network: Network) -> str:
 
 @attrs.frozen
 class Whiteboard(Action):
-    """Stop all timers and hold all messages in flight, so that only moves change the cluster.
+    """Stop all timers and hold all messages in flight, so only moves change the cluster.
 
-    With “off”, all timers begin again, and all held messages continue.
+    With “off”, the timers start over and the held messages are released.
     """
 
     is_on: action.Switch
@@ -116,9 +116,9 @@ def _with_timer(world: World, host: Host) -> Host:
 
 @attrs.frozen
 class Appoint(ServerAction):
-    """On the whiteboard, before the first move: make a server the leader of its current term.
+    """On the whiteboard, make a server the leader of its current term before the first move.
 
-    This sets up the position of an exercise, whose election is over.
+    Use this to set up an exercise that starts after the election.
     """
 
     word = "appoint"
@@ -241,7 +241,10 @@ _BUT = {"after": "but"}
 
 @attrs.frozen
 class Elect(ExchangeMove):
-    """On the whiteboard: a server times out once. Its vote requests reach only the servers after “with”."""
+    """On the whiteboard, make a server time out once.
+
+    Its vote requests only reach the servers listed after “with”.
+    """
 
     receivers: action.Receivers | None = attrs.field(
         default=None, metadata={"after": "with", "said_after": "and reach"}
@@ -263,7 +266,7 @@ class Elect(ExchangeMove):
 
 @attrs.frozen
 class ReachVoters(ExchangeMove):
-    """On the whiteboard: the vote request of a candidate reaches more servers, in the same term."""
+    """On the whiteboard, deliver a candidate's vote request to more servers in the same term."""
 
     receivers: action.Receivers = attrs.field(metadata={"after": "->", "said_after": "reach"})
     mishap: Mishap | None = attrs.field(default=None, metadata=_BUT)
@@ -282,9 +285,9 @@ class ReachVoters(ExchangeMove):
 
 @attrs.frozen
 class Copy(ExchangeMove):
-    """On the whiteboard: the AppendEntries requests of a leader reach these servers, with all retries.
+    """On the whiteboard, deliver a leader's AppendEntries requests to these servers, including retries.
 
-    If the leader has no new entry, this is a heartbeat.
+    If the leader has no new entries, it sends a heartbeat.
     """
 
     receivers: action.Receivers = attrs.field(metadata={"after": "->", "said_after": "to"})

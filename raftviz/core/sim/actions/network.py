@@ -74,9 +74,9 @@ def _directions(
 
 @attrs.frozen
 class Partition(NetworkAction):
-    """Divide the servers into groups that cannot exchange messages.
+    """Split the servers into groups that can't reach each other.
 
-    Servers that you do not name form one more group.
+    Any servers you leave out form one more group.
     """
 
     groups: action.Groups
@@ -199,7 +199,7 @@ class _SetPercentage(NetworkAction):
 
 @attrs.frozen
 class SetLoss(_SetPercentage):
-    """Set the percentage of messages that are lost, on all links, one link or the links of a server."""
+    """Set the percentage of messages that are lost on all links, one link, or one server's links."""
 
     word = "loss"
     phrase = "set the message loss rate{link} to {probability}{server}"
@@ -209,7 +209,7 @@ class SetLoss(_SetPercentage):
 
 @attrs.frozen
 class SetDuplication(_SetPercentage):
-    """Set the percentage of messages that are delivered twice, on all links, one link or the links of a server."""
+    """Set the percentage of messages that arrive twice."""
 
     word = "duplication"
     phrase = "set the message duplication rate{link} to {probability}{server}"
@@ -219,7 +219,7 @@ class SetDuplication(_SetPercentage):
 
 @attrs.frozen
 class SetReorder(_SetPercentage):
-    """Set the percentage of messages that are delayed, so that later messages arrive first."""
+    """Set the percentage of messages that are delayed so later ones arrive first."""
 
     word = "reordering"
     phrase = "set the message reordering rate{link} to {probability}{server}"
@@ -229,7 +229,7 @@ class SetReorder(_SetPercentage):
 
 @attrs.frozen
 class SetLatency(NetworkAction):
-    """Set the time that messages need to arrive, on all links, one link or the links of a server."""
+    """Set how long messages take to arrive."""
 
     latency_us: action.LatencyRange
     link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})

@@ -72,7 +72,7 @@ class ServerAction(Action):
 
 @attrs.frozen
 class Crash(ServerAction):
-    """Crash a server. It loses everything that is not on its disk."""
+    """Crash a server. It loses everything that isn't on disk."""
 
     word = "crash"
     activity = "crash servers"
@@ -123,9 +123,9 @@ class Restart(ServerAction):
 
 @attrs.frozen
 class Timeout(ServerAction):
-    """Make the timer of a server expire now.
+    """Make a server's timer expire now.
 
-    This is the heartbeat timer of a leader, or the election timer of another server.
+    That's the heartbeat timer for a leader and the election timer for any other server.
     """
 
     word = "timeout"
@@ -148,7 +148,7 @@ class Timeout(ServerAction):
 
 @attrs.frozen
 class Pause(ServerAction):
-    """Pause a server. The server keeps its memory. Messages to the server wait until it resumes."""
+    """Pause a server. It keeps its memory, and messages to it wait until it resumes."""
 
     word = "pause"
     activity = "pause servers"
@@ -191,7 +191,7 @@ class Resume(ServerAction):
 
 @attrs.frozen
 class SendBatch(ServerAction):
-    """Make a leader send the commands that it has collected, without waiting for more."""
+    """Make a leader send the commands it has batched without waiting for more."""
 
     word = "send-batch"
     phrase = "make {target} send its new entries now"
@@ -207,7 +207,7 @@ class SendBatch(ServerAction):
 
 @attrs.frozen
 class FinishApply(ServerAction):
-    """Make a slow state machine apply the entries that have waited longest now. See “apply”."""
+    """Make a slow state machine apply its oldest waiting entries now. See “apply”."""
 
     word = "finish-apply"
     phrase = "make {target} apply its next committed entries now"

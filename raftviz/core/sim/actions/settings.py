@@ -126,7 +126,7 @@ def _end_lease(world: World, host: Host, cause: int) -> None:
 
 @attrs.frozen
 class SetElectionTimeout(TimingAction):
-    """Set the range of election timeouts, for all servers or for one server."""
+    """Set the range of election timeouts."""
 
     range_us: action.TimeoutRange
     server: Target | None = attrs.field(default=None, metadata=FOR)
@@ -139,7 +139,7 @@ class SetElectionTimeout(TimingAction):
 
 @attrs.frozen
 class SetHeartbeat(TimingAction):
-    """Set the time between two heartbeats of a leader, for all servers or for one server."""
+    """Set the time between a leader's heartbeats."""
 
     interval_us: action.HeartbeatInterval
     server: Target | None = attrs.field(default=None, metadata=FOR)
@@ -152,7 +152,7 @@ class SetHeartbeat(TimingAction):
 
 @attrs.frozen
 class SetDisk(TimingAction):
-    """Set the time that a disk write takes, for all servers or for one server."""
+    """Set how long a disk write takes."""
 
     range_us: action.DiskRange
     server: Target | None = attrs.field(default=None, metadata=FOR)
@@ -165,9 +165,9 @@ class SetDisk(TimingAction):
 
 @attrs.frozen
 class SetApply(TimingAction):
-    """Set the delay between committing an entry and applying it, for all servers or for one server.
+    """Set the delay between committing an entry and applying it.
 
-    Responses to clients and reads wait for it. “apply 0ms” ends the delay.
+    Reads and responses to clients have to wait too. “apply 0ms” removes the delay.
     """
 
     delay_us: action.ApplyDelay
@@ -181,10 +181,7 @@ class SetApply(TimingAction):
 
 @attrs.frozen
 class SetClock(TimingAction):
-    """Set the speed of the clock, for all servers or for one server.
-
-    With 120%, the clock runs 20% too fast, so timers expire earlier.
-    """
+    """Set the clock speed. At 120%, a clock runs 20% too fast, so its timers expire early."""
 
     speed: action.ClockSpeed
     server: Target | None = attrs.field(default=None, metadata=FOR)

@@ -81,7 +81,7 @@ class VariantAction(Action):
 
 @attrs.frozen
 class EnableVariant(VariantAction):
-    """Enable a bug in the algorithm, on all servers or on one server."""
+    """Turn on a bug in the algorithm."""
 
     word = "variant-on"
     phrase = "enable {variant}{server}"
@@ -100,7 +100,7 @@ class EnableVariant(VariantAction):
 
 @attrs.frozen
 class DisableVariant(VariantAction):
-    """Disable a bug in the algorithm, on all servers or on one server."""
+    """Turn off a bug in the algorithm."""
 
     word = "variant-off"
     phrase = "disable {variant}{server}"
