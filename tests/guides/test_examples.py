@@ -27,7 +27,7 @@ from tests.guides.code_blocks import blocks
 from tests.guides.tables import GUIDES
 from tests.teaching.homework import graded_class
 
-NOT_RUN = ("architecture", "checks-and-releases", "file-formats", "performance")
+NOT_RUN = ("architecture", "checks-and-releases", "file-formats", "performance", "recipes")
 """Guides for contributors. Their examples are parts of the code, or commands that take minutes."""
 
 PAGES = [
