@@ -146,9 +146,10 @@ class HistoryCursor(BranchSimulator):
     @property
     def tells_significant_events(self) -> bool:
         """Whether the user explores a run with a clock freely, so that a pause tells the last significant event."""
-        secrecy, staging = self.spoilers.secrecy, self.staging
-        has_author = staging.is_lesson or staging.is_slide or self.spoilers.has_author
-        return not (has_author or secrecy.hides_explanations or self.is_on_whiteboard)
+        is_prepared = self.staging.is_prepared or self.spoilers.has_author
+        return not (
+            is_prepared or self.spoilers.secrecy.hides_explanations or self.is_on_whiteboard
+        )
 
     @property
     def tells_waves(self) -> bool:

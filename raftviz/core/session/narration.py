@@ -81,8 +81,7 @@ class Narration:
 
     def notes(self, moment: Moment) -> list[CaptionNote]:
         """Return the past and future notes of a moment's branch. Lessons and slides have their own texts."""
-        staging = moment.staging
-        if staging.is_lesson or staging.is_slide or moment.secrecy.awaits_prediction:
+        if moment.staging.is_prepared or moment.secrecy.awaits_prediction:
             return []
         return [note for note in self._notes if note.mark.is_on(moment.branch)]
 

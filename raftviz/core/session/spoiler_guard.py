@@ -52,6 +52,11 @@ class SpoilerGuard:
         return self.lesson is not NO_LESSON or self.of_story is not None
 
     @property
+    def is_prepared(self) -> bool:
+        """Whether an author has prepared the session, for a lesson, a story or a slide."""
+        return self.has_author or self.is_slide
+
+    @property
     def of_author(self) -> Secrecy | None:
         """What the lesson or the story hides, or None in a free run."""
         return (self.of_story or self.lesson.secrecy)()

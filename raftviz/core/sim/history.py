@@ -747,7 +747,7 @@ class Moment:
     @property
     def is_free_play(self) -> bool:
         """Whether the run is simulated, and belongs to no lesson and no slide."""
-        return not (self.staging.is_lesson or self.staging.is_slide or self.history.is_recording)
+        return not (self.staging.is_prepared or self.history.is_recording)
 
     def is_by_user(self, action: int) -> bool:
         """Return whether the user performed the action with this number in free play."""

@@ -75,6 +75,11 @@ class Staging:
     """Whether students will have to find a rule later in the lesson, so that no mistake names it."""
 
     @property
+    def is_prepared(self) -> bool:
+        """Whether an author has prepared the run, for a lesson or for a slide."""
+        return self.is_lesson or self.is_slide
+
+    @property
     def hides_moves(self) -> bool:
         """Whether the audience only watches: a lesson waits, or the stage shows what a decision causes."""
         return bool(self.permissions.refusal)

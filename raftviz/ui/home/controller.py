@@ -295,9 +295,9 @@ class HomeController(QObject):
         """Continue a lesson or a test where the student has left it."""
         from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
 
-        lessons, run = self._lessons, self._lessons.run
+        lessons, run = self._lessons, self._lessons.active.student_run
         is_open = run is not None and name in (run.lesson.name, str(lessons.path))
-        if run is not None and is_open and not run.is_finished and not run.is_slide:
+        if run is not None and is_open and not run.is_finished:
             self.show_course()
         elif number := number_of_test(name):
             open_final_test(self._context, number)

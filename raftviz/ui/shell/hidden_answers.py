@@ -29,11 +29,11 @@ def _secrets(context: AppContext) -> Iterator[str]:
             yield _TEST
         return
     lessons, session = context.get(LessonController), context.controller.session
-    run = lessons.run
+    run = lessons.active.student_run
     if session.moment.hides_bug or session.history.is_bug_hunt:
         yield _BUG
     # The story of a wrong rule would show the moves that the student looks for.
-    if run is not None and run.lesson.lists_moves and not (run.is_slide or run.is_finished):
+    if run is not None and run.lesson.lists_moves and not run.is_finished:
         yield _CHALLENGE
     if lessons.hides_solutions or _is_asking(lessons, session):
         yield _QUESTION

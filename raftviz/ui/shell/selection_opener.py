@@ -45,8 +45,7 @@ class SelectionOpener:
 
     def _uncover_lesson(self) -> None:
         """After an action, the text of a lesson or a slide matters again."""
-        spoilers = self._controller.own_session.spoilers
-        if spoilers.has_author or spoilers.is_slide:
+        if self._controller.own_session.spoilers.is_prepared:
             self._put_back()
 
     def _put_back(self) -> None:

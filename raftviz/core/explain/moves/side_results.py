@@ -32,7 +32,7 @@ def afterword(move: PlayedMove, result: MoveResult, told: Phrase) -> Text:
 def _other_changes(move: PlayedMove, result: MoveResult, told: Phrase) -> Iterator[Text]:
     """Tell the configurations that a leader has appended by itself, and in free play all other main changes."""
     staging, said = move.end.staging, paragraph(result.before, told).items
-    kinds = () if staging.is_lesson or staging.is_slide else _MAIN_KINDS
+    kinds = () if staging.is_prepared else _MAIN_KINDS
     for change in merged(
         change
         for change in changes_between(move.end.branch, move.first, move.end.count)

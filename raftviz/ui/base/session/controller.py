@@ -538,7 +538,7 @@ class SessionController(SessionSelector):
         message, session = self._drawn_message, self.session
         if message is None or message is not self.selected:
             return None
-        if session.is_recording or session.staging.is_lesson or session.staging.is_slide:
+        if session.is_recording or session.staging.is_prepared:
             return None
         return moment_in_flight(session.moment, message.flight_id)
 

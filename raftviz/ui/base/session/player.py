@@ -98,8 +98,8 @@ class SessionPlayer(QObject):
     def _choose_frame_rate(self) -> None:
         """Halve the frame rate in calm free play at *Auto*. Elsewhere, a heartbeat can be the topic."""
         session = self.session
-        is_taught = session.spoilers.has_author or session.spoilers.is_slide
-        is_calm = session.plays_with_auto_pauses and not is_taught and self.is_view_calm()
+        is_prepared = session.spoilers.is_prepared
+        is_calm = session.plays_with_auto_pauses and not is_prepared and self.is_view_calm()
         interval = CALM_FRAME_MS if is_calm else FRAME_MS
         if interval != self._timer.interval():  # Setting the interval restarts the timer.
             self._timer.setInterval(interval)

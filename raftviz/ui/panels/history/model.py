@@ -77,8 +77,8 @@ class HistoryModel:
         if chronicle is None or chronicle.milestones is not session.milestones:
             chronicle, self._reached = None, {}
         # The lines of the clock stay the same while the whiteboard is displayed.
-        has_author = session.staging.is_lesson or session.staging.is_slide
-        tells_waves = not has_author if session.is_on_whiteboard else session.tells_waves
+        is_prepared = session.staging.is_prepared
+        tells_waves = not is_prepared if session.is_on_whiteboard else session.tells_waves
         tells_waves = tells_waves and not moment.secrecy.hides_explanations
         if (
             chronicle is None

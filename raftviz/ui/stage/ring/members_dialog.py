@@ -90,8 +90,7 @@ class MembersDialog(ScrollingDialog):
 
 def most_servers(controller: SessionController) -> int:
     """Return the size to which the run may grow. The questions of a lesson know only the servers that it plans."""
-    spoilers = controller.own_session.spoilers
-    is_prepared = spoilers.has_author or spoilers.is_slide
+    is_prepared = controller.own_session.spoilers.is_prepared
     return controller.session.history.planned_servers if is_prepared else MAX_GROWN_SERVERS
 
 

@@ -337,10 +337,8 @@ class HomeworkController(QObject):
     @property
     def _own_lesson(self) -> "Lesson | None":
         """The open lesson, unless a slide shows it."""
-        run = self._lessons.run
-        return (
-            None if run is None or self._lessons.active.text is None or run.is_slide else run.lesson
-        )
+        run = self._lessons.active.student_run
+        return None if run is None or self._lessons.active.text is None else run.lesson
 
     def _counted_steps(self, lesson: "Lesson | None") -> set[int]:
         """Return the indexes of the steps of a lesson that give points."""

@@ -35,8 +35,8 @@ def news_of(
     if focus.check and "terms" in state.details:
         whole, short = _check_wordings(focus.check)
         # An author's text can rely on the terms in this note.
-        has_author = state.moment.staging.is_lesson or state.moment.staging.is_slide
-        news[focus.check.follower] = (whole if has_author else NotePart(whole, short),)
+        is_prepared = state.moment.staging.is_prepared
+        news[focus.check.follower] = (whole if is_prepared else NotePart(whole, short),)
     for deletion in focus.deletions:
         lines = (f"{deletion.verb} {entries_words(deletion.entries)}",)
         if state.tells(("note", lines)):

@@ -115,7 +115,7 @@ def _is_new_repeat(state: StageState, server: Server, index: int) -> bool:
 
     In free play, this holds only for the leader that answers the client.
     """
-    if state.moment.staging.is_lesson or state.moment.staging.is_slide:
+    if state.moment.staging.is_prepared:
         return bool(_contacts(state, server, index))
     return _answers(state, server, index)
 

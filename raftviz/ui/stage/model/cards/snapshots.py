@@ -39,8 +39,8 @@ def _machine_parts(state: StageState, snapshot: Snapshot) -> Iterator[SnapshotPa
     yield SnapshotPart(
         "seats" if has_seats else values_name(state), _endings(values, len(replica.values))
     )
-    has_author = moment.staging.is_lesson or moment.staging.is_slide
-    if ("sessions" in state.details or not has_author) and not moment.secrecy.hides_results:
+    shows_sessions = "sessions" in state.details or not moment.staging.is_prepared
+    if shows_sessions and not moment.secrecy.hides_results:
         # The key of a session is the address of its client, or else the index of its registration.
         clients = [
             for_display(moment.naming.name(key)) if key < 0 else f"#{key}"

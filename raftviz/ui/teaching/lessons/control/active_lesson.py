@@ -69,6 +69,11 @@ class ActiveLesson(QObject):
         self._controller.time_advanced.connect(self._rest.start)
         self._controller.edited.connect(self.save_place)
 
+    @property
+    def student_run(self) -> "LessonRun | None":
+        """The open run, unless a slide leads it. Only a student's run goes on by itself and stores progress."""
+        return None if self.run is None or self.run.is_slide else self.run
+
     # Show and close a lesson
 
     def start(self, text: "LessonText", step: int = 0) -> None:
@@ -203,7 +208,7 @@ class ActiveLesson(QObject):
     def discard(self, lessons: Container[str]) -> None:
         """Close the lesson without storing its place if it has one of these names."""
         self.forget_suspended()
-        if self.run is not None and not self.run.is_slide and self.run.lesson.name in lessons:
+        if (run := self.student_run) and run.lesson.name in lessons:
             with self._progress.paused():
                 self.close()
 

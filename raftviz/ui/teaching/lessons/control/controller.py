@@ -189,8 +189,8 @@ class LessonController(QObject):
 
     @property
     def _has_closing(self) -> bool:
-        run, item = self.run, self.homework_item
-        if run is None or not run.is_finished or run.is_slide or self._is_practice:
+        run, item = self.active.student_run, self.homework_item
+        if run is None or not run.is_finished or self._is_practice:
             return False
         if run.lesson.is_challenge:  # Its result stands below its task.
             return False
@@ -358,7 +358,7 @@ class LessonController(QObject):
         loader = SessionLoader(store.best_session(challenge.ids))
 
         def play() -> None:
-            is_open = self.run and not self.run.is_slide and self.run.lesson.name == challenge.name
+            is_open = (run := self.active.student_run) and run.lesson.name == challenge.name
             if (is_open or self.resume(challenge.name)) and self.run:
                 self._context.show_panel(PanelId.LESSON)
                 self._context.arrangement.uncover_stage()
@@ -396,8 +396,7 @@ class LessonController(QObject):
         self.lab.close_file()
         self.active.save_place()
         self.active.forget_suspended()
-        run = self.run
-        if run is None or run.is_slide:
+        if (run := self.active.student_run) is None:
             return
         steps = run.steps.values()
         if run.lesson.is_test or any(

@@ -62,8 +62,8 @@ class FixController(QObject):
         return self.trial.counter is not None and not self._has_countered
 
     def _rest(self) -> None:
-        run = self._active.run
-        if run is None or run.is_slide or run.current.step.fix is None:
+        run = self._active.student_run
+        if run is None or run.current.step.fix is None:
             return
         if self.fault and self.trials is None:  # There's no attack to show.
             return

@@ -23,8 +23,8 @@ class MoveUndo:
 
     @property
     def _run(self) -> "LessonRun | None":
-        run = self._active.run
-        if run is None or run.is_slide or run.session is not self._controller.session:
+        run = self._active.student_run
+        if run is None or run.session is not self._controller.session:
             return None
         return run if run.current.step.tasks else None
 

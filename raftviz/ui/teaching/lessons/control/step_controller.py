@@ -95,7 +95,7 @@ class StepController(QObject):
     def _prepare_verdict(self) -> None:
         """While the student reads a question, run the solutions with which the answer will be compared."""
         self._preparation.abandon()
-        if (run := self._run) is not None and run.current.question and not run.is_slide:
+        if (run := self._active.student_run) and run.current.question:
             self._preparation.begin(run.guard.preparing(run.number, run.current))
 
     @property
@@ -296,8 +296,8 @@ class StepController(QObject):
 
     def play_on(self) -> None:
         """After a skipped move, play the rest of an answer, a history or a solution."""
-        run = self._run
-        if run is None or run.is_slide or run.session is not self._controller.session:
+        run = self._active.student_run
+        if run is None or run.session is not self._controller.session:
             return
         if run.current.hidden_answer or run.reveals.plays_action or run.is_demonstrating:
             self._controller.play()
@@ -381,7 +381,7 @@ class StepController(QObject):
         if self._run is not None and self._run.lesson.is_test:
             self._controller.show_status("You can't see solutions in a test.")
             return
-        if self._run is not None and self._run.current.step.fix and not self._run.is_slide:
+        if (run := self._active.student_run) and run.current.step.fix:
             self._fixes.show_me()
             return
         tasks = self._run.current.open_measurements if self._run else {}

@@ -63,8 +63,8 @@ class TaskWatcher(QObject):
 
     @property
     def _run(self) -> "LessonRun | None":
-        run = self._active.run
-        if run is None or run.is_slide or run.passages.opened:
+        run = self._active.student_run
+        if run is None or run.passages.opened:
             return None
         return run if run.session is self._controller.session else None
 

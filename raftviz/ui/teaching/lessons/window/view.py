@@ -91,12 +91,12 @@ class LessonView(QObject):
 
     def _follow_run(self) -> None:
         """Show the play bar only where the lesson needs it."""
-        run = self._lessons.run
+        run = self._lessons.active.student_run
         controller, is_idle = self._context.controller, False
-        if run is not None and run.session is controller.session and not run.is_slide:
+        if run is not None and run.session is controller.session:
             is_idle = self.is_shown and not attention.needs_play_bar(run)
             self._follow_scene(run)
-        elif run is not None and run.current.case and not run.is_slide:
+        elif run is not None and run.current.case:
             # In the replay of a case, the bar would number the moves unlike the list.
             is_idle = self.is_shown
         self._frame.set_play_bar_idle(is_idle)

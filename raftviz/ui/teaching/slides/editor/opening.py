@@ -62,7 +62,7 @@ def _sources(context: AppContext, plans: ClassPlans) -> dict[str, Callable[[], D
 def keep_story(context: AppContext, plans: ClassPlans) -> None:
     """Show the story so far in the strip. In a talk, add it at once, because the class sees the window."""
     keep = partial(_keep, context, plans)
-    if plans.is_presenting or not _is_unsolved(context.get(LessonController).run):
+    if plans.is_presenting or not _is_unsolved(context.get(LessonController).active.student_run):
         keep()
         return
     context.get(DocumentController).ask(
@@ -75,7 +75,7 @@ def keep_story(context: AppContext, plans: ClassPlans) -> None:
 
 def _is_unsolved(run: LessonRun | None) -> bool:
     """Return whether the user works on a test or a bug hunt."""
-    if run is None or run.is_slide or run.is_finished:
+    if run is None or run.is_finished:
         return False
     return run.lesson.is_test or bool(run.lesson.candidates)
 
