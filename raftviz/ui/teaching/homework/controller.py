@@ -21,7 +21,7 @@ from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.teaching.homework.bar import HomeworkBar
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem, open_steps
-from raftviz.ui.teaching.lessons.control.losses import Loss
+from raftviz.ui.teaching.lessons.control.stakes import Stakes
 from raftviz.ui.teaching.lessons.menus.students import Students
 from raftviz.ui.teaching.slides.plans import ClassPlans
 
@@ -52,11 +52,13 @@ class HomeworkController(QObject):
         self._lessons.changed.connect(self._ask_before_lesson)
         # The file can be closed only after it has been opened completely.
         self._lessons.lab.changed.connect(self._ask_before_code, Qt.ConnectionType.QueuedConnection)
-        self._lessons.homework_steps = lambda: self._counted_steps(self._own_lesson)
-        self._lessons.steps.follows_page = lambda: self._lessons.is_homework and self._is_page
-        self._lessons.active.is_open_homework = lambda lesson: bool(self._steps_at_stake(lesson))
-        self._lessons.steps.confirm_loss = self._confirm_loss
-        self._lessons.steps.steps_at_stake = lambda: self._steps_at_stake(self._own_lesson)
+        self._lessons.active.stakes = Stakes(
+            homework_steps=lambda: self._counted_steps(self._own_lesson),
+            steps_at_stake=lambda: self._steps_at_stake(self._own_lesson),
+            is_open_homework=lambda lesson: bool(self._steps_at_stake(lesson)),
+            has_page=lambda: self._is_page,
+            follows_page=lambda: self._lessons.is_homework and self._is_page,
+        )
         if self._preferences.homework and path_exists(self._preferences.homework):
             self._show_bar(_title_of(Path(self._preferences.homework)))
         elif self._preferences.homework:
@@ -332,7 +334,7 @@ class HomeworkController(QObject):
 
             self._context.open_panel(PanelId.LESSON, LessonPanel).focus_step()
 
-    # Ask before the student loses points
+    # Tell which steps give points
 
     @property
     def _own_lesson(self) -> "Lesson | None":
@@ -373,18 +375,6 @@ class HomeworkController(QObject):
                     if self._steps_at_stake(lesson := item.lesson_for(student_id)):
                         lessons.append(lesson)
         return lessons
-
-    def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
-        """Call ``go_on``. If one of these steps can still give points, ask first."""
-        if steps.isdisjoint(self._steps_at_stake(self._own_lesson)):
-            self._lessons.steps.ask_about(loss, go_on, costs_points=False)
-            return
-        if self._is_page and loss != "vote":
-            self._context.controller.show_status(
-                "That would reveal the answer to a homework question. Answer it first."
-            )
-            return
-        self._lessons.steps.ask_about(loss, go_on, costs_points=True)
 
     def _show_error(self, error: Exception) -> None:
         self._context.controller.show_status(

@@ -107,7 +107,7 @@ class SlideCache(QObject):
         folders = self._context.preferences.lesson_folders
         prepared = yield from preparing(slide, self._folder(), folders)
         run = prepared.run if prepared and prepared.text else None
-        if run is not None and self._lessons.active.is_open_homework(run.lesson):
+        if run is not None and self._lessons.active.stakes.is_open_homework(run.lesson):
             raise SlideError(
                 f"“{run.lesson.title}” is part of the homework you have open, and a slide would show the "
                 "answers. Close the homework first"

@@ -70,7 +70,7 @@ def test_only_steps_with_questions_can_cost_points(qtbot: QtBot, tmp_path: Path)
         steps = lessons.run.lesson.steps
         assert any(step.tasks and not step.predictions for step in steps)
         asking = {at for at, step in enumerate(steps) if step.predictions}
-        assert lessons.steps.steps_at_stake() == asking
+        assert lessons.active.stakes.steps_at_stake() == asking
 
 
 @pytest.mark.slow
@@ -97,7 +97,7 @@ def test_a_fix_has_no_points_so_show_me_finishes_it(qtbot: QtBot, tmp_path: Path
     with window_of(qtbot, tmp_path, "") as person:
         open_item(person, 0)
         steps = person.window.lessons.steps
-        assert sample_fixes.FIX_STEP not in steps.steps_at_stake()
+        assert sample_fixes.FIX_STEP not in person.window.lessons.active.stakes.steps_at_stake()
         steps.begin_at(sample_fixes.FIX_STEP)
         press(person, buttons_of(person).show_me)
         assert buttons_of(person).on.isEnabled()

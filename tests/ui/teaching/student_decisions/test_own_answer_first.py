@@ -18,6 +18,7 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.tools.consequences.consequence import find_consequence
 from raftviz.ui.teaching.lessons.control.homework_step import first_value
+from raftviz.ui.teaching.lessons.control.stakes import Stakes
 from raftviz.ui.teaching.lessons.questions.decide_card import WITHOUT_BAD_LUCK
 from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT, TRY_AGAIN
 from raftviz.ui.teaching.student_decisions import decision_stories
@@ -289,7 +290,7 @@ def test_a_link_plays_the_first_try_again_with_both_endings(person, lessons):
 @pytest.mark.long
 @pytest.mark.usefixtures("deletion")
 def test_homework_with_a_page_has_no_second_try(person, lessons, monkeypatch):
-    monkeypatch.setattr(lessons.steps, "follows_page", lambda: True)
+    monkeypatch.setattr(lessons.active, "stakes", Stakes(follows_page=lambda: True))
     assert decide(person, NO_ENTRY).has_begun
     pass_story(lessons)
     assert lessons.run.current.is_done
@@ -322,7 +323,7 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(
     person, qtbot, monkeypatch
 ):
     window = person.window
-    monkeypatch.setattr(window.lessons.steps, "follows_page", lambda: True)
+    monkeypatch.setattr(window.lessons.active, "stakes", Stakes(follows_page=lambda: True))
     assert window.lessons.open("what-must-be-on-disk")
     window.lessons.steps.begin_at(1)
     decide(person, NO)

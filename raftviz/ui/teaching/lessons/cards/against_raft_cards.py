@@ -31,7 +31,7 @@ def raft_offers(run: LessonRun, lessons: LessonController) -> Iterator[QWidget]:
     The closing screen also has a button for each earlier win of the student, which a question may have delayed.
     """
     gives_points = lessons.is_homework and not run.lesson.is_challenge
-    if gives_points or lessons.active.is_open_homework(run.lesson):
+    if gives_points or lessons.active.stakes.is_open_homework(run.lesson):
         return
     for number, step in sorted(run.steps.items()):
         is_own = not step.is_solved_by_lesson

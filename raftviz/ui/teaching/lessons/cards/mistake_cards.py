@@ -35,7 +35,7 @@ def replay_link(answer: Answer, run: LessonRun, lessons: LessonController) -> QW
 
 def rule_widgets(change: str, run: LessonRun, lessons: LessonController) -> list[QWidget]:
     """Return the rule that a change lacks, unless the lesson can still give points."""
-    if lessons.is_homework or lessons.active.is_open_homework(run.lesson):
+    if lessons.is_homework or lessons.active.stakes.is_open_homework(run.lesson):
         return []
     return missing_rule(change, run.session.moment, lessons.side_trips.show_rule)
 

@@ -346,7 +346,7 @@ class LessonPanel(View):
     def _is_finished(self) -> bool:
         """Whether the student can leave the last step of an item at once, because its points are final."""
         lessons, run = self.lessons, self.lessons.run
-        if run is None or not lessons.ends_homework or lessons.steps.follows_page():
+        if run is None or not lessons.ends_homework or lessons.active.stakes.follows_page():
             return False
         return run.number not in open_steps(lessons.progress.store, run.lesson)
 
@@ -571,7 +571,7 @@ class LessonPanel(View):
         play = self._play_text
         series = self.lessons.series.button_text if self.lessons.series else ""
         has_hint = any(hint.level > run.current.hints for hint in self.lessons.tasks.hints)
-        item, is_page = self.lessons.homework_item, self.lessons.steps.follows_page()
+        item, is_page = self.lessons.homework_item, self.lessons.active.stakes.follows_page()
         self.buttons.show_step(
             run,
             following,

@@ -301,7 +301,7 @@ class StepWidgets:
             widgets.append(self.hint)
         if needs_return_note(run):
             widgets.insert(0, text_label(RETURNED, tone="accent"))
-        tasks_count = self._lessons.is_homework and not self._lessons.steps.follows_page()
+        tasks_count = self._lessons.is_homework and not self._lessons.active.stakes.follows_page()
         if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):
             widgets.insert(0, text_label(note, tone="accent"))
         if self._lessons.side_trips.is_away or run.reveals.approached:

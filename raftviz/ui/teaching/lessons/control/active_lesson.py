@@ -1,6 +1,6 @@
 """Holds the open lesson, and keeps the window and the stored progress up to date with it."""
 
-from collections.abc import Callable, Container
+from collections.abc import Container
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, QTimer, Signal
@@ -21,12 +21,12 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
+from raftviz.ui.teaching.lessons.control.stakes import Stakes
 from raftviz.ui.teaching.lessons.control.view_director import ViewDirector
 from raftviz.ui.teaching.write_raft.controller import LabController
 
 if TYPE_CHECKING:
     from raftviz.teaching.lessons.library.source import LessonText
-    from raftviz.teaching.lessons.model.lesson import Lesson
     from raftviz.teaching.lessons.running.runner import LessonRun
 
 # Imports inside functions make the window open faster.
@@ -56,8 +56,7 @@ class ActiveLesson(QObject):
         self.is_resumed = False
         """Whether the lesson continues earlier work. Then the panel offers to start again."""
         self._notices: dict[int, str] = {}
-        self.is_open_homework: Callable[[Lesson], bool] = lambda _: False
-        """Returns whether a lesson, which need not be open, can still give points."""
+        self.stakes = Stakes()
         self.view = ViewDirector(context.controller, self)
         self._activities = context.get(Activities)
         self._activities.add_part(self._suspend)
@@ -166,7 +165,9 @@ class ActiveLesson(QObject):
         if lesson.is_test:
             return Occupation(Activity.TEST, lesson.title, subject, lambda: not run.is_finished)
         activity = Activity.CHALLENGE if lesson.is_challenge else Activity.LESSON
-        return Occupation(activity, lesson.title, subject, lambda: self.is_open_homework(lesson))
+        return Occupation(
+            activity, lesson.title, subject, lambda: self.stakes.is_open_homework(lesson)
+        )
 
     def _suspend(self) -> Resume | None:
         run, text = self.run, self.text

@@ -38,7 +38,6 @@ from raftviz.ui.teaching.lessons.control.task_watcher import TaskWatcher
 from raftviz.ui.teaching.write_raft.controller import LabController
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
     from pathlib import Path
 
     from raftviz.teaching.lessons.library.source import LessonSource, LessonText
@@ -96,8 +95,6 @@ class LessonController(QObject):
         self.opened_item: OpenedItem | None = None
         """The item that was opened last from the list of the homework."""
         self.last_series: LessonSeries | None = None
-        self.homework_steps: Callable[[], set[int]] = set
-        """Returns the indexes of the open lesson's steps that give points, however the lesson was opened."""
         context.get(Activities).add_part(self._suspend)
         self._wants_closing = False
         active.view.step_left.connect(self._leave_closing)
@@ -168,12 +165,12 @@ class LessonController(QObject):
     @property
     def is_homework(self) -> bool:
         """Whether the current step gives points in the open homework."""
-        return self.run is not None and self.run.number in self.homework_steps()
+        return self.run is not None and self.run.number in self.active.stakes.homework_steps()
 
     @property
     def hides_solutions(self) -> bool:
         """Whether the open lesson can still give points. Then no export and no note shows its solutions."""
-        return bool(self.steps.steps_at_stake())
+        return bool(self.active.stakes.steps_at_stake())
 
     @property
     def ends_homework(self) -> bool:
@@ -182,7 +179,7 @@ class LessonController(QObject):
         if run is None or item is None:
             return False
         if item.can_put_off:
-            return self.steps.steps_at_stake() <= {run.number}
+            return self.active.stakes.steps_at_stake() <= {run.number}
         return run.number == item.steps[-1]
 
     # The closing screen

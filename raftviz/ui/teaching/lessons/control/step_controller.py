@@ -69,19 +69,11 @@ class StepController(QObject):
         side_trips: SideTrips,
         fixes: FixController,
     ) -> None:
-        """Begin with the behavior for a single student. Homework and slides replace the stored functions."""
+        """Begin with the behavior for a single student. A slide show replaces ``plays_vote``."""
         super().__init__(active)
         self._context, self._controller = context, context.controller
         self._active, self._progress = active, progress
         self._side_trips, self._fixes = side_trips, fixes
-        self.confirm_loss: Callable[[Loss, set[int], Callable[[], None]], None] = (
-            lambda loss, _steps, go_on: self.ask_about(loss, go_on, costs_points=False)
-        )
-        """Receives a command after which the steps with these indexes give no points. Homework asks first."""
-        self.steps_at_stake: Callable[[], set[int]] = set
-        """Returns the indexes of the steps in which the student can still earn points of the homework."""
-        self.follows_page: Callable[[], bool] = lambda: False
-        """Returns whether the step is homework with a web page. ``page_form.py`` has the rules of such homework."""
         self.plays_vote: Callable[[], bool] = lambda: False
         """Lets a slide play the wrong answer of a class before the right one. Returns whether it does."""
         self._selected: tuple[Cursor | None, int, SelectedAnswer] = None, 0, SelectedAnswer()
@@ -128,7 +120,7 @@ class StepController(QObject):
         if self._active.text is None or is_vote_on_case:
             self.answered_on_slide.emit()
         elif poll is not None and self._run is not None:
-            self.confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
+            self._confirm_loss("vote", {self._run.number}, lambda: self._answer(value, poll))
         elif not self.needs_return:
             self._answer(value, None)
 
@@ -143,8 +135,8 @@ class StepController(QObject):
         if not (run.is_slide or run.questions.check_verdict()):
             self._active.update()
             return
-        case = run.current.case
-        has_one_try = run.is_slide or run.lesson.is_test or (self.follows_page() and not case)
+        case, follows_page = run.current.case, self._active.stakes.follows_page()
+        has_one_try = run.is_slide or run.lesson.is_test or (follows_page and not case)
         answer = run.questions.answer(
             value, poll, may_retry=not has_one_try, has_story=partial(_earns_retry, run)
         )
@@ -179,7 +171,7 @@ class StepController(QObject):
         elif answer.is_revealed and not run.is_slide:
             run.passages.show_explanation()
         # The page of a homework plays only an author's ideas, and the window must show the same.
-        may_play = not self.follows_page() or answer.question.idea(answer.value)
+        may_play = not self._active.stakes.follows_page() or answer.question.idea(answer.value)
         if may_play and not is_decision and self._side_trips.play_mistake(answer):
             return
         self._active.update()
@@ -195,9 +187,10 @@ class StepController(QObject):
     def _repeat_first_answer(self) -> None:
         """In homework with a page, show the result of an answered question instead of asking it again."""
         run = self._run
-        if run is None or (question := run.current.question) is None or not self.follows_page():
+        if run is None or (question := run.current.question) is None:
             return
-        if run.current.case:  # Students try again until they find the move.
+        # In a case, students try again until they find the move.
+        if run.current.case or not self._active.stakes.follows_page():
             return
         is_busy = run.is_demonstrating or run.reveals.plays_action or run.current.question_departure
         value = (
@@ -319,7 +312,7 @@ class StepController(QObject):
     def go_to_open_question(self) -> None:
         """Go to the next unanswered question of a test. Those that were put off follow the last one."""
         if run := self._run:
-            others = sorted(self.steps_at_stake() - {run.number})
+            others = sorted(self._active.stakes.steps_at_stake() - {run.number})
             self.go(next((at for at in others if at > run.number), others[0]))
 
     def go(self, number: int) -> None:
@@ -329,7 +322,8 @@ class StepController(QObject):
         """
         if (run := self._run) is None or not 0 <= number < len(run.lesson.steps):
             return
-        at_stake = self._open_steps(run) if run.lesson.candidates else self.steps_at_stake()
+        stakes = self._active.stakes
+        at_stake = self._open_steps(run) if run.lesson.candidates else stakes.steps_at_stake()
         lost = at_stake & run.steps_skipped_by_going(number)
 
         def skip() -> None:
@@ -338,7 +332,7 @@ class StepController(QObject):
             self._active.update()
 
         if lost:
-            self.confirm_loss("skip", lost, skip)
+            self._confirm_loss("skip", lost, skip)
         else:
             self.begin_at(number)
 
@@ -395,11 +389,20 @@ class StepController(QObject):
             self.read_on()
         elif self._run is not None:
             solve = partial(self._show, lambda run: run.show_solution(pauses=True))
-            self.confirm_loss("solution", {self._run.number}, solve)
+            self._confirm_loss("solution", {self._run.number}, solve)
 
-    def ask_about(self, loss: Loss, go_on: Callable[[], None], *, costs_points: bool) -> None:
-        """Call ``go_on``. If this skips steps, or costs points or later results of a challenge, ask first."""
-        run, window = self._run, self._context.window
+    def _confirm_loss(self, loss: Loss, steps: set[int], go_on: Callable[[], None]) -> None:
+        """Call ``go_on``, after which the steps with these indexes give no points.
+
+        If this skips steps, or costs points or later results of a challenge, ask first.
+        """
+        run, window, stakes = self._run, self._context.window, self._active.stakes
+        costs_points = not steps.isdisjoint(stakes.steps_at_stake())
+        if costs_points and stakes.has_page() and loss != "vote":
+            self._controller.show_status(
+                "That would reveal the answer to a homework question. Answer it first."
+            )
+            return
         ends = loss == "solution" and run is not None and self._progress.solution_ends_results(run)
         if costs_points or ends or loss == "skip":
             self._controller.pause()
@@ -413,7 +416,7 @@ class StepController(QObject):
         run = self._run
         if run is None or run.is_demonstrating or run.reveals.plays_action:
             return False
-        return bool(run.current.current_tasks) and self.follows_page()
+        return bool(run.current.current_tasks) and self._active.stakes.follows_page()
 
     def _show(self, solve: "Callable[[LessonRun], None]") -> None:
         self._try(solve)

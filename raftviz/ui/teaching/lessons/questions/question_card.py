@@ -82,7 +82,7 @@ def _title(question: Question, lessons: LessonController) -> str:
 
 def _name_for_order(run: LessonRun, lessons: LessonController) -> str:
     """Return the name that determines the order of the answers."""
-    if lessons.steps.follows_page():
+    if lessons.active.stakes.follows_page():
         return order_name(lessons.progress.store.student_id())
     stand_in = lessons.stand_in_name if run.lesson.name.startswith(OWN_LESSON) else ""
     return lessons.progress.store.student or stand_in

@@ -11,6 +11,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.ui.stage.playback.time_slider import TimeSlider
 from raftviz.ui.teaching.lessons.column.folded_lines import FoldedLine, FoldedLines
+from raftviz.ui.teaching.lessons.control.stakes import Stakes
 from raftviz.ui.teaching.lessons.control.step_controller import CONTINUE, RETURN
 from raftviz.ui.teaching.lessons.questions.decide_card import GOES_ON, WITHOUT_BAD_LUCK
 from tests.teaching.lessons.sample_lessons import (
@@ -343,7 +344,7 @@ def test_a_role_has_no_label_before_its_step(opened):
 @pytest.mark.parametrize("is_wrong", [False, True])
 def test_only_a_wrong_decision_says_that_homework_goes_on_with_raft(opened, is_wrong, monkeypatch):
     student = opened(REPAIR, REPAIR_HEAD)
-    monkeypatch.setattr(student.place.lessons.steps, "follows_page", lambda: True)
+    monkeypatch.setattr(student.place.lessons.active, "stakes", Stakes(follows_page=lambda: True))
     answer(student, float(student.run.current.open_decision.right ^ is_wrong))
     student.place.lessons.side_trips.close()
     QApplication.processEvents()

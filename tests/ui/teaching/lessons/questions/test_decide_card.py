@@ -11,6 +11,7 @@ from raftviz.core.sim.decisions.decision import NO, YES
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.ui.lesson_check.step_height import find_long_steps
+from raftviz.ui.teaching.lessons.control.stakes import Stakes
 from raftviz.ui.teaching.lessons.questions.decide_card import DecideCard, DecidedCard
 from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from raftviz.ui.teaching.student_decisions.cards import VerdictCard
@@ -125,7 +126,7 @@ def test_homework_does_not_name_the_missing_rule(window, monkeypatch):
     compare_endings(window, YES).leave()
     window.lessons.side_trips.show(*window.lessons.run.current.answers.values())
     assert shown(window, MissingRule) is not None
-    monkeypatch.setattr(window.lessons.active, "is_open_homework", lambda _: True)
+    monkeypatch.setattr(window.lessons.active, "stakes", Stakes(is_open_homework=lambda _: True))
     window.lessons.side_trips.show(*window.lessons.run.current.answers.values())
     assert shown(window, MissingRule) is None
 
