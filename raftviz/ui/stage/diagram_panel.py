@@ -27,7 +27,7 @@ from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
-from raftviz.ui.stage.diagram.events.nouns import page_nouns
+from raftviz.ui.stage.diagram.events.page_nouns import page_nouns
 from raftviz.ui.stage.diagram.events.scope import DiagramScope, StoryOutline
 from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from raftviz.ui.stage.diagram.widgets.moves_view import NO_MOVES, moves_scope

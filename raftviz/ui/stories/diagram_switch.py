@@ -12,7 +12,7 @@ from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
-from raftviz.ui.stage.diagram.events.nouns import page_nouns
+from raftviz.ui.stage.diagram.events.page_nouns import page_nouns
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.pages import story_pages
 from raftviz.ui.stage.diagram.widgets.page_tabs import PageTabs

@@ -8,7 +8,7 @@ import pytest
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.model import NETWORK
-from raftviz.ui.stage.diagram.events.nouns import page_nouns
+from raftviz.ui.stage.diagram.events.page_nouns import page_nouns
 from raftviz.ui.stage.diagram.events.silences import TimedDraft
 from raftviz.ui.stage.diagram.layout.counted_lines import route_to
 from raftviz.ui.stage.diagram.layout.fitting import lay_out

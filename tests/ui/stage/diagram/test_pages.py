@@ -15,7 +15,7 @@ from raftviz.core.session.branch_index import Indexes
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy, Viewpoint
 from raftviz.ui.stage.diagram.events import drawn_events
-from raftviz.ui.stage.diagram.events.nouns import page_nouns
+from raftviz.ui.stage.diagram.events.page_nouns import page_nouns
 from raftviz.ui.stage.diagram.layout import pages as cutting
 from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes

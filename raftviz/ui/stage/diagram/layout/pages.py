@@ -6,7 +6,7 @@ A run that plays::
     pages = index.fitted_pages(now, violations, width, height, sizes)
     scope = index.scope_of(pages[-1], now, violations)
     sheet = lay_out([draft_of(scope)], width, height, sizes)
-    tab = " · ".join(page_nouns(scope))  # from events/nouns.py
+    tab = " · ".join(page_nouns(scope))  # from events/page_nouns.py
 
 One or two runs of a story::
 

@@ -16,7 +16,7 @@ from raftviz.ui.base.theme.primitives import Drawing
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.stage.bug_badge import BADGE_LINE, RulesMark, draw_rules_mark, rules_mark
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
-from raftviz.ui.stage.diagram.events.nouns import page_nouns
+from raftviz.ui.stage.diagram.events.page_nouns import page_nouns
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, SLIDE_FONT_PX
