@@ -38,6 +38,6 @@ Read in this order:
 
 1. ``model`` has the types, and ``scope`` the input. ``draft`` joins all other files.
 2. ``marks`` makes a mark from ``tiles``, ``labels`` and ``counts``. ``messages`` makes the arrows.
-3. ``starts`` and ``lanes`` give each lane its state. ``rivals`` and ``elections`` untangle elections.
+3. ``lane_starts`` and ``lanes`` give each lane its state. ``rivals`` and ``elections`` untangle elections.
 4. For *Why?*, read ``answer_draft``. For two runs, read ``comparison`` and ``twins``.
 """

@@ -27,6 +27,7 @@ from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.faults import faults_in, is_fault, status_change
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
+from raftviz.ui.stage.diagram.events.lane_starts import starting_marks
 from raftviz.ui.stage.diagram.events.lanes import lane_state
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, MessageIndex, ended_flight
 from raftviz.ui.stage.diagram.events.model import (
@@ -42,7 +43,6 @@ from raftviz.ui.stage.diagram.events.model import (
 from raftviz.ui.stage.diagram.events.recent import RecentDraft
 from raftviz.ui.stage.diagram.events.rivals import with_rivals
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.events.starts import starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shows_message
 
 _MOST_READ = 400

@@ -38,6 +38,7 @@ from raftviz.ui.stage.diagram.events.broadcasts import (
 from raftviz.ui.stage.diagram.events.client_bars import client_bars
 from raftviz.ui.stage.diagram.events.counts import with_counted
 from raftviz.ui.stage.diagram.events.elections import with_joined_elections
+from raftviz.ui.stage.diagram.events.lane_starts import starting_bars, starting_marks
 from raftviz.ui.stage.diagram.events.marks import REFUSALS, MarkMaker
 from raftviz.ui.stage.diagram.events.messages import (
     NOT_SENT,
@@ -59,7 +60,6 @@ from raftviz.ui.stage.diagram.events.model import (
 )
 from raftviz.ui.stage.diagram.events.rivals import with_rivals
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.events.starts import starting_bars, starting_marks
 from raftviz.ui.stage.diagram.events.visibility import shown_servers, shows_message
 
 _MOST_CHANGES = 400
