@@ -1,10 +1,18 @@
-"""Sets the positions of the window's splitters.
+"""Sets the positions of the window's three splitters.
 
-The default sizes follow the size of the window and of the text. If the user drags a splitter, the new size
-is stored as a factor of the default size.
+::
+
+    stage             | upper frame      across:         the side column's width
+    ------------------+------------      beside_column:  the height below the stage
+    drawer / What if? | lower frame      column:         the lower frame's height
+
+The default sizes follow the window and the text size. A dragged size is stored as a factor of the default.
+For example, drag the side column from 300 to 360 pixels, and it stays at 1.2 times its default when the
+window grows. A *share* is a fraction of the window's width or height. Pixels are for the normal text size.
 """
 
 from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.session.arrangement import Place, WindowMode
@@ -14,64 +22,101 @@ from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
 
-_COLUMN, _WIDE_COLUMN = (276, 0.2, 370), (340, 0.3, 560)
-"""The width of the side column at normal text size: with the selection on top, and otherwise.
+if TYPE_CHECKING:
+    from raftviz.teaching.lessons.model.lesson import Lesson
 
-The values are the minimum in pixels, a fraction of the window's width, and the maximum in pixels.
-"""
 
-_PRESENTED_COLUMN = 0.325
-"""The width of the side column in presenter mode without slides, as a fraction of the window's width."""
+class _ColumnWidth(NamedTuple):
+    least_px: int
+    share: float
+    most_px: int
 
-_MOST_WIDTH = 0.4
-"""With large text, the side column has at most this fraction of the window's width."""
 
-_MOST_GROWTH = 1.6
-"""*Selection* and *History* widen with the text only up to this factor, so that the cards can grow, too."""
+_NARROW_COLUMN = _ColumnWidth(least_px=276, share=0.2, most_px=370)
+_WIDE_COLUMN = _ColumnWidth(least_px=340, share=0.3, most_px=560)
+_NARROW_PLACES = frozenset({Place.SELECTION, Place.HISTORY, Place.DECIDING_RULE})
+_MOST_NARROW_GROWTH = 1.6
+"""The narrow column widens with the text only up to this factor, so that the cards can grow, too."""
+_MOST_COLUMN_SHARE = 0.4
+_PRESENTER_COLUMN_SHARE = 0.325
 
-_DRAWER, _WHAT_IF, _LOWER_FRAME = 0.33, 0.43, 0.36
-"""The heights of the drawer, of *What if?*, and of the column's lower frame, as fractions of the window."""
+_DRAWER_SHARE = 0.33
+_WHAT_IF_SHARE = 0.43
+_LOWER_FRAME_SHARE = 0.36
+_LOW_HISTORY_SHARE = 0.26
 
-_DIAGRAM, _MOST_DIAGRAM = 326, 0.47
-"""The height in pixels that five lanes need at normal text size, and its limit as a fraction of the window."""
+_USUAL_LANES = 5
+_USUAL_DIAGRAM_PX = 326
+_MOST_USUAL_DIAGRAM_SHARE = 0.47
+_MOST_DIAGRAM_SHARE = 0.54
+"""The limit for a diagram with more than the usual lanes."""
+_LANE_PX = 37
+_LANE_LABELS_PX = 56
+"""The height of the labels above the first lane and below the last one."""
+_DRAWER_MARGINS_PX = 8
 
-_LANE, _MOST_LANES = 37, 0.54
-"""The height that each further lane needs, and the limit with these lanes."""
+_STAGE_SLACK_PX = 40
+"""The stage gives up this much height if that lets all the diagram's lanes fit."""
+_MOST_CARDS = 9
+_FEWEST_LANES = 3
 
-_NOTE_ROWS, _DRAWER_MARGINS = 56, 8
-"""The height of the diagram's labels above and below its lanes, and of the margins in the drawer."""
 
-_FOR_LANES = 40
-"""The stage gives up this many pixels if that lets all of the diagram's lanes fit."""
+class _DefaultSizes(NamedTuple):
+    """The sizes before the user drags anything."""
 
-_MOST_CARDS, _FEWEST_LANES = 9, 3
-"""The stage makes room for this many cards, as long as the drawer stays high enough for this many lanes."""
+    column_px: float
+    below_stage_share: float
+    lower_frame_share: float
+    side_margin_px: int = GAP
+    reserves_drawer: bool = False
+    """Whether the drawer's room stays free while it's closed, so that the stage keeps its size."""
 
-_LOW_HISTORY = 0.26
-"""The height of *History* while *Selection* needs more room."""
+
+class _SplitterSetting(NamedTuple):
+    """The name under which a splitter's factor is stored, and the size that it multiplies."""
+
+    name: str
+    default_px: float
 
 
 class PlaceSizes:
-    """Calculates the width of the side column, and the heights of the panels below others."""
+    """Calculates the side column's width, and the heights of the panels below others."""
 
     def __init__(self, window: WindowParts) -> None:
         self._window, self._places = window, window.places
         self._arrangement = window.context.arrangement
         self._lessons = window.context.get(LessonController)
-        self._usual_least_stage = window.stage.minimumHeight()
+        self._usual_least_stage_height = window.stage.minimumHeight()
         self.text_scale = 1.0
         """The text size as a factor of the normal size."""
-        self._defaults: dict[Splitter, tuple[str, float]] = {}
-        """For each splitter, the name under which its present position is stored, and the default size."""
+        self._settings: dict[Splitter, _SplitterSetting] = {}
         for splitter in (self._places.across, self._places.beside_column, self._places.column):
-            splitter.dragged.connect(partial(self._store, splitter))
+            splitter.dragged.connect(partial(self._store_dragged_size, splitter))
         self._arrangement.room_changed.connect(self.apply)
         window.canvas.planner.toggled.connect(self.apply)
         self._fitted_servers = 0
         window.context.controller.state_changed.connect(self._make_room_for_new_servers)
 
+    def apply(self) -> None:
+        """Set all sizes for the visible panels, the window's size and the text size."""
+        window, places, arrangement = self._window, self._places, self._arrangement
+        self._fitted_servers = self._server_count
+        run, is_lesson_focused = self._lessons.run, self._lessons.active.view.is_focused
+        if run is not None and is_lesson_focused:
+            sizes = self._lesson_sizes(run.lesson)
+        else:
+            sizes = self._usual_sizes()
+        has_status_bar = not (window.context.get(ClassPlans).is_presenting or is_lesson_focused)
+        places.set_margins(sizes.side_margin_px, bottom=0 if has_status_bar else GAP)
+        self._move(places.across, "column", sizes.column_px)
+        below_stage = self._divide_stage_area(sizes.below_stage_share)
+        self._divide_column(sizes.lower_frame_share)
+        is_in_lesson = arrangement.situation.mode is WindowMode.LESSON
+        keeps_room = sizes.reserves_drawer and is_in_lesson and arrangement.wide is None
+        places.reserve_below_stage(below_stage + GAP if keeps_room else 0)
+
     def _make_room_for_new_servers(self) -> None:
-        """The places only grow, so that they keep still when the user goes back in time."""
+        # The places only grow, so that they keep still when the user goes back in time.
         if self._arrangement.wide and self._server_count > self._fitted_servers:
             self.apply()
 
@@ -79,117 +124,136 @@ class PlaceSizes:
     def _server_count(self) -> int:
         return len(self._window.context.controller.session.moment.servers)
 
-    def apply(self) -> None:
-        """Set all sizes for the visible panels, and for the present size of the window and the text."""
-        window, places, arrangement = self._window, self._places, self._arrangement
-        self._fitted_servers = self._server_count
-        is_what_if = arrangement.places.get(arrangement.wide or "") is Place.WHAT_IF
-        width, below_stage = self._column_width(), _WHAT_IF if is_what_if else _DRAWER
-        below_top, reserved, margin = _LOWER_FRAME, 0.0, GAP
+    @property
+    def _wide_place(self) -> Place | None:
+        """The place of the open page or drawer, if there is one."""
+        return self._arrangement.places.get(self._arrangement.wide or "")
+
+    @property
+    def _user_opened_column_panel(self) -> bool:
+        return any(map(self._arrangement.is_closable, self._arrangement.column))
+
+    # The default sizes
+
+    def _usual_sizes(self) -> _DefaultSizes:
+        arrangement = self._arrangement
         if arrangement.wide == PanelId.DIAGRAM:
-            needed = _DIAGRAM * self.text_scale / window.height()
-            below_stage = min(max(_DRAWER, needed), _MOST_DIAGRAM)
-            further = max(0, self._server_count - 5)
-            below_stage += further * _LANE * self.text_scale / window.height()
-            below_stage = min(below_stage, _MOST_LANES)
+            below_stage = self._diagram_share()
+        elif self._wide_place is Place.WHAT_IF:
+            below_stage = _WHAT_IF_SHARE
+        else:
+            below_stage = _DRAWER_SHARE
         is_usual_column = arrangement.column == [PanelId.SELECTION, PanelId.HISTORY]
-        if is_usual_column and arrangement.is_selection_large:
-            below_top = _LOW_HISTORY
-        if (run := self._lessons.run) is not None and self._lessons.active.view.is_focused:
-            from raftviz.ui.teaching.lessons.window import sizes  # noqa: PLC0415 - not needed at start
+        is_history_low = is_usual_column and arrangement.is_selection_large
+        lower_frame = _LOW_HISTORY_SHARE if is_history_low else _LOWER_FRAME_SHARE
+        return _DefaultSizes(self._column_width(), below_stage, lower_frame)
 
-            width = sizes.text_column_width(run.lesson, window.width(), self.text_scale)
-            reserved = sizes.reserved_room(run.lesson)
-            below_stage = sizes.FOR_CHART if is_what_if else reserved or _DRAWER
-            is_opened = any(map(arrangement.is_closable, arrangement.column))
-            below_top = sizes.OPENED_BELOW_TEXT if is_opened else sizes.BELOW_TEXT
-            if not run.lesson.has_cluster and arrangement.wide is None:
-                margin = max(GAP, (window.width() - width) // 2)
-        is_presenting = window.context.get(ClassPlans).is_presenting
-        lacks_status_bar = is_presenting or self._lessons.active.view.is_focused
-        places.set_margins(margin, bottom=GAP if lacks_status_bar else 0)
-        self._set(places.across, "column", width)
-        name = "what-if" if is_what_if else "drawer"
-        places.stage_frame.set_collapsed(collapsed=self._diagram_replaces_stage)
-        if self._diagram_replaces_stage:
-            name, below_stage = "diagram", 1.0
-        window.stage.setMinimumHeight(self._least_stage_height())
-        height = self._set(places.beside_column, name, below_stage * window.height())
-        self._uncover_task(self._set(places.column, "lower-card", below_top * window.height()))
-        is_empty = arrangement.wide is None and arrangement.situation.mode is WindowMode.LESSON
-        places.reserve_below_stage(height + GAP if reserved and is_empty else 0)
+    def _lesson_sizes(self, lesson: "Lesson") -> _DefaultSizes:
+        from raftviz.ui.teaching.lessons.window import sizes  # noqa: PLC0415 - not needed at start
 
-    def _least_stage_height(self) -> int:
-        """Return the stage's minimum height. The caption and the tabs are measured, because fonts differ in height.
-
-        Above the drawer, the stage keeps the height for all cards, unless the diagram's lanes almost fit.
-        """
-        window, places, wide = self._window, self._places, self._arrangement.wide
-        usual = self._usual_least_stage
-        if self._arrangement.places.get(wide or "") is not Place.DRAWER:
-            return usual
-        drawer, servers = places.frames[Place.DRAWER], self._server_count
-        # The tabs of the pages come and go. They're as high as those in the header.
-        tabs = drawer.header.sizeHint().height() + drawer.tabs.sizeHint().height() + _DRAWER_MARGINS
-        caption = places.stage_frame.minimumSizeHint().height() - window.stage.minimumHeight()
-
-        def height_above(lanes: int) -> int:
-            diagram = ((lanes - 1) * _LANE + _NOTE_ROWS) * self.text_scale
-            return int(places.beside_column.height() - GAP - caption - tabs - diagram)
-
-        cards = (
-            window.stage.logs.least_height(min(servers, _MOST_CARDS))
-            + window.canvas.planner.bar_height
+        width = sizes.text_column_width(lesson, self._window.width(), self.text_scale)
+        reserved_share = sizes.reserved_room(lesson)
+        if self._wide_place is Place.WHAT_IF:
+            below_stage = sizes.FOR_CHART
+        else:
+            below_stage = reserved_share or _DRAWER_SHARE
+        below_text = sizes.OPENED_BELOW_TEXT if self._user_opened_column_panel else sizes.BELOW_TEXT
+        margin = GAP
+        if not lesson.has_cluster and self._arrangement.wide is None:  # Center the lone text.
+            margin = max(GAP, (self._window.width() - width) // 2)
+        return _DefaultSizes(
+            width, below_stage, below_text, margin, reserves_drawer=reserved_share > 0
         )
-        wanted = max(usual, cards)
-        if wide == PanelId.DIAGRAM and height_above(servers) >= wanted - _FOR_LANES:
-            return min(wanted, height_above(servers))
-        return max(usual, min(wanted, height_above(_FEWEST_LANES)))
+
+    def _column_width(self) -> float:
+        arrangement, window_width = self._arrangement, self._window.width()
+        if arrangement.situation.mode is WindowMode.PRESENTER:
+            text = self._lessons.audience.slide_text
+            return (text.column_share if text else _PRESENTER_COLUMN_SHARE) * window_width
+        if all(arrangement.places[panel] in _NARROW_PLACES for panel in arrangement.column):
+            column, growth = _NARROW_COLUMN, min(self.text_scale, _MOST_NARROW_GROWTH)
+        else:
+            column, growth = _WIDE_COLUMN, self.text_scale
+        width = min(max(column.least_px, column.share * window_width), column.most_px)
+        return min(width * growth, _MOST_COLUMN_SHARE * window_width)
+
+    def _diagram_share(self) -> float:
+        window_height = self._window.height()
+        needed = _USUAL_DIAGRAM_PX * self.text_scale / window_height
+        share = min(max(_DRAWER_SHARE, needed), _MOST_USUAL_DIAGRAM_SHARE)
+        extra_lanes = max(0, self._server_count - _USUAL_LANES)
+        share += extra_lanes * _LANE_PX * self.text_scale / window_height
+        return min(share, _MOST_DIAGRAM_SHARE)
+
+    # The stage and what's below it
+
+    def _divide_stage_area(self, share: float) -> int:
+        """Give the drawer or *What if?* its share of the height, and return it in pixels."""
+        name = "what-if" if self._wide_place is Place.WHAT_IF else "drawer"
+        self._places.stage_frame.set_collapsed(collapsed=self._diagram_replaces_stage)
+        if self._diagram_replaces_stage:
+            name, share = "diagram", 1.0
+        self._window.stage.setMinimumHeight(self._least_stage_height())
+        return self._move(self._places.beside_column, name, share * self._window.height())
 
     @property
     def _diagram_replaces_stage(self) -> bool:
-        """Whether a presentation lacks the height for both. The caption stays."""
+        """Whether presenter mode doesn't have the height for both. The caption stays."""
         window, situation = self._window, self._arrangement.situation
+        needs_stage = situation.is_slide or situation.has_text or window.canvas.planner.is_active
         return (
             situation.mode is WindowMode.PRESENTER
-            and not (situation.is_slide or situation.has_text or window.canvas.planner.is_active)
+            and not needs_stage
             and self._arrangement.wide == PanelId.DIAGRAM
-            and _DIAGRAM * self.text_scale > _MOST_DIAGRAM * window.height()
+            and _USUAL_DIAGRAM_PX * self.text_scale > _MOST_USUAL_DIAGRAM_SHARE * window.height()
         )
 
-    def _uncover_task(self, wanted: int) -> None:
-        """Limit the height of a frame that the student has opened below a lesson."""
-        lesson, column = self._window.panels[PanelId.LESSON].view, self._places.column
-        if lesson is None:
+    def _least_stage_height(self) -> int:
+        """Return the stage's minimum height. Above the drawer, it tries to keep room for all cards."""
+        window, usual = self._window, self._usual_least_stage_height
+        if self._wide_place is not Place.DRAWER:
+            return usual
+        cards = window.stage.logs.least_height(min(self._server_count, _MOST_CARDS))
+        wanted = max(usual, cards + window.canvas.planner.bar_height)
+        if self._arrangement.wide == PanelId.DIAGRAM:
+            above_all_lanes = self._stage_height_above(self._server_count)
+            if above_all_lanes >= wanted - _STAGE_SLACK_PX:
+                return min(wanted, above_all_lanes)
+        return max(usual, min(wanted, self._stage_height_above(_FEWEST_LANES)))
+
+    def _stage_height_above(self, lanes: int) -> int:
+        """Return the height that's left for the stage if the drawer has room for this many lanes."""
+        places, drawer = self._places, self._places.frames[Place.DRAWER]
+        # The caption and the tabs are measured, because fonts differ in height.
+        caption = places.stage_frame.minimumSizeHint().height() - self._window.stage.minimumHeight()
+        # The diagram's page tabs come and go, so the header's equally high tabs stand in for them.
+        tabs = drawer.header.sizeHint().height() + drawer.tabs.sizeHint().height()
+        diagram = ((lanes - 1) * _LANE_PX + _LANE_LABELS_PX) * self.text_scale
+        free = places.beside_column.height() - GAP - caption - tabs - _DRAWER_MARGINS_PX
+        return int(free - diagram)
+
+    # The splitters
+
+    def _divide_column(self, share: float) -> None:
+        """Give the lower frame its share, but don't let a panel the student opened cover the lesson's task."""
+        column, situation = self._places.column, self._arrangement.situation
+        wanted = self._move(column, "lower-card", share * self._window.height())
+        lesson_view = self._window.panels[PanelId.LESSON].view
+        if lesson_view is None:
             return
-        arrangement = self._arrangement
-        is_opened = any(map(arrangement.is_closable, arrangement.column))
-        is_shared = (
-            is_opened and arrangement.situation.has_text and not arrangement.situation.is_slide
-        )
-        height = lesson.share_column(column.height() - GAP, wanted if is_shared else 0)
-        column.set_second_size(height or wanted)
+        is_shared = self._user_opened_column_panel and situation.has_text and not situation.is_slide
+        granted = lesson_view.share_column(column.height() - GAP, wanted if is_shared else 0)
+        column.set_second_size(granted or wanted)
 
-    def _column_width(self) -> float:
-        window, text = self._window, self._lessons.audience.slide_text
-        if self._arrangement.situation.mode is WindowMode.PRESENTER:
-            return (text.column_share if text else _PRESENTED_COLUMN) * window.width()
-        places = {self._arrangement.places[panel] for panel in self._arrangement.column}
-        is_narrow = places <= {Place.SELECTION, Place.HISTORY, Place.DECIDING_RULE}
-        least, share, most = _COLUMN if is_narrow else _WIDE_COLUMN
-        growth = min(self.text_scale, _MOST_GROWTH) if is_narrow else self.text_scale
-        width = min(max(least, share * window.width()), most) * growth
-        return min(width, _MOST_WIDTH * window.width())
-
-    def _set(self, splitter: Splitter, name: str, default: float) -> int:
-        """Set and return the size in pixels of the splitter's second widget. The settings store the ``name``."""
-        name = f"{self._arrangement.situation.mode.name.lower()}-{name}"
-        self._defaults[splitter] = name, default
-        size = round(default * self._window.preferences.size_factor(name))
+    def _move(self, splitter: Splitter, name: str, default_px: float) -> int:
+        """Size a splitter's second widget as the default times the user's factor, and return that size."""
+        mode = self._arrangement.situation.mode.name.lower()
+        setting = self._settings[splitter] = _SplitterSetting(f"{mode}-{name}", default_px)
+        size = round(default_px * self._window.preferences.size_factor(setting.name))
         splitter.set_second_size(size)
         return size
 
-    def _store(self, splitter: Splitter, size: int) -> None:
-        name, default = self._defaults[splitter]
-        self._window.preferences.keep_size_factor(name, size / default)
+    def _store_dragged_size(self, splitter: Splitter, size: int) -> None:
+        setting = self._settings[splitter]
+        self._window.preferences.keep_size_factor(setting.name, size / setting.default_px)
         self.apply()
