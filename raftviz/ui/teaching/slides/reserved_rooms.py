@@ -1,7 +1,12 @@
-"""Looks at all stops of a slide in advance, to find one layout of the stage for them."""
+"""Looks ahead at all stops of a slide to find one stage layout that fits them all.
 
-from collections.abc import Callable, Collection, Generator, Iterator
+Suppose a slide starts with empty logs, and S1 has three entries at its last stop. The cards then get room
+for three entries from the first stop on, so nothing moves while the class is watching.
+"""
+
+from collections.abc import Callable, Collection, Generator
 from contextlib import suppress
+from typing import NamedTuple
 
 from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.properties.properties import Property
@@ -16,70 +21,100 @@ from raftviz.ui.stage.reserved_room import ReservedRoom, reserve_room
 from raftviz.ui.stories.session import ContinuationSession
 
 _MOST_STOPS = 40
-"""Of a slide with more stops, about this number are looked at."""
+"""If a step has more stops than this, only an evenly spaced sample is looked at."""
+
+
+class _StepKey(NamedTuple):
+    """What a layout depends on: the step of the lesson (or 0), and the level of detail."""
+
+    number: int
+    level: Details
 
 
 class ReservedRooms:
-    """The room that a slide reserves. Each step of a lesson has its own, because it can show another cluster."""
+    """The room a slide reserves. Each step of a lesson has its own, because it can show another cluster."""
 
     def __init__(
         self,
         slide: PreparedSlide,
         copying: Callable[[], Generator[None, None, PreparedSlide | None]] | None = None,
     ) -> None:
-        """Create the object. ``copying`` prepares a slide run again, because looking ahead answers its question.
+        """Create the object. ``copying`` prepares the slide a second time.
 
-        Without ``copying``, looking ahead moves the slide itself.
+        Looking ahead answers a slide's question, so a slide that a class will see needs such a copy,
+        unless it has a rehearsal. Without either, looking ahead moves the slide itself.
         """
         self.slide, self._copying = slide, copying
-        self._copy = slide.rehearsal or (None if copying else slide)
-        self._found: dict[tuple[int, Details], ReservedRoom | None] = {}
+        self._movable = slide.rehearsal
+        """The version of the slide that may be moved from stop to stop, if there is one yet."""
+        if self._movable is None and copying is None:
+            self._movable = slide
+        self._rooms: dict[_StepKey, ReservedRoom | None] = {}
 
     def finding(self) -> Generator[None, None, ReservedRoom | None]:
-        """Return the reserved room of the current step. If a changed file prevents this, return None."""
-        slide = self.slide
-        key = slide.run.number if slide.run else 0, slide.session.spoilers.level
-        if key not in self._found:
-            frames, needs = [], NO_NEEDS
-            with suppress(SlideError):
-                if slide.run and self._copy is None and self._copying:
-                    self._copy = yield from self._copying()
-                for stop, frame in self._frames(*key):
-                    frames.append(frame)
-                    needs |= slide.needs_at(stop)
-                    yield
-            selected = slide.slide_run.selected if slide.slide_run else None
-            contents = slide_contents(frames, needs, selected) if frames else None
-            reserved = contents and reserve_room(contents, has_ring=slide.picture != "logs")
-            self._found.setdefault(key, reserved)
-        return self._found[key]
+        """Return the current step's room, or None if a changed file prevents this. Yields after each stop."""
+        run = self.slide.run
+        step = _StepKey(run.number if run else 0, self.slide.session.spoilers.level)
+        if step not in self._rooms:
+            room = yield from self._measuring(step)
+            # Another call may have finished meanwhile, and the stage may already be using its room.
+            self._rooms.setdefault(step, room)
+        return self._rooms[step]
 
-    def _frames(self, step: int, level: Details) -> Iterator[tuple[Stop, StageFrame]]:
-        slide = self._copy or self.slide
-        stops = (self.slide if self.slide.rehearsal else slide).stops_of_step(step)
-        for stop in (*stops[: -1 : 1 + len(stops) // _MOST_STOPS], *stops[-1:]):
-            slide.session.spoilers.is_slide = True
-            if slide is self._copy:
-                slide.session.spoilers.level = level
-                slide.restore(stop)
-            yield stop, _frame_at(slide.session, stop.cursor)
+    def _measuring(self, step: _StepKey) -> Generator[None, None, ReservedRoom | None]:
+        slide = self.slide
+        frames, needs = [], NO_NEEDS
+        with suppress(SlideError):
+            if slide.run and self._movable is None and self._copying:
+                self._movable = yield from self._copying()
+            visited = self._movable or slide
+            # A slide with a rehearsal already returns the rehearsal's stops.
+            stops = (slide if slide.rehearsal else visited).stops_of_step(step.number)
+            for stop in _sample(stops):
+                frames.append(self._visit(visited, stop, step.level))
+                needs |= slide.needs_at(stop)
+                yield
+        if not frames:
+            return None
+        selected = slide.slide_run.selected if slide.slide_run else None
+        contents = slide_contents(frames, needs, selected)
+        return reserve_room(contents, has_ring=slide.picture != "logs")
+
+    def _visit(self, slide: PreparedSlide, stop: Stop, level: Details) -> StageFrame:
+        """Return what the stage shows at a stop. A slide without a question needn't move for this."""
+        slide.session.spoilers.is_slide = True
+        if slide is self._movable:
+            slide.session.spoilers.level = level
+            slide.restore(stop)
+        return _frame_at(slide.session, stop.cursor)
 
 
 def reserve_for_story(story: HistoryCursor) -> ReservedRoom:
-    """Return one layout for all scenes of a story. Any other run has only its displayed position."""
-    if not isinstance(story, ContinuationSession):
-        return reserve_room(slide_contents([_frame_at(story, story.cursor)]))
-    frames = [_frame_at(story, stop, story.harms) for stop in story.stops]
+    """Return one layout for all scenes of a story. For any other run, only its current position counts."""
+    if isinstance(story, ContinuationSession):
+        frames = [_frame_at(story, stop, story.harms) for stop in story.stops]
+    else:
+        frames = [_frame_at(story, story.cursor)]
     return reserve_room(slide_contents(frames))
+
+
+def _sample(stops: list[Stop]) -> list[Stop]:
+    """Return at most about ``_MOST_STOPS`` of the stops, always including the last one."""
+    stride = 1 + len(stops) // _MOST_STOPS
+    return stops[:-1:stride] + stops[-1:]
 
 
 def _frame_at(
     session: HistoryCursor, stop: Cursor, harms: Collection[Property] | None = None
 ) -> StageFrame:
+    """Return the frame at a stop without moving the session. ``harms`` limits the violations it shows."""
     cursor = session.second_cursor()
     cursor.restore_cursor(stop)
     cursor.come_to_rest()
-    violations = (
-        found for found in cursor.staged_violations if harms is None or found.property in harms
-    )
-    return still_frame(cursor.moment, violations, shown_caption(cursor, cursor.told_moment).subject)
+    violations = [
+        violation
+        for violation in cursor.staged_violations
+        if harms is None or violation.property in harms
+    ]
+    caption = shown_caption(cursor, cursor.told_moment)
+    return still_frame(cursor.moment, violations, caption.subject)
