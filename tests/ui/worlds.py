@@ -15,7 +15,8 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.server import Candidate, Leader
-from raftviz.ui.stage.model.cards.notes import facts_of, note_of
+from raftviz.ui.stage.model.cards.facts import facts_of
+from raftviz.ui.stage.model.cards.notes import note_of
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.stage.ring import shapes

@@ -20,7 +20,8 @@ from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import CONTRAST, Theme, blend
 from raftviz.ui.stage.logs.grid import TEXT_LINE
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, MachineLook, NoteLook
-from raftviz.ui.stage.model.cards.notes import fact_wordings, wordings
+from raftviz.ui.stage.model.cards.facts import fact_wordings
+from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip
 
 _SEPARATOR = " · "

@@ -18,7 +18,7 @@ from raftviz.raft.server import Leader
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
-from raftviz.ui.stage.model.cards.notes import DAMAGED_DISK
+from raftviz.ui.stage.model.cards.facts import DAMAGED_DISK
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.state import stage_state

@@ -35,7 +35,8 @@ Offer
 Read in this order:
 
 1. ``table`` joins the parts.
-2. The parts of each card: ``heads``, ``notes`` (with ``news`` and ``waits``), ``state_machines``, ``focus``.
+2. The parts of each card: ``heads``, ``facts``, ``notes`` (with ``news`` and ``waits``),
+   ``state_machines`` and ``focus``.
 3. The parts for one topic: ``storage``, ``read_flags``, ``sessions``, ``snapshots`` and ``used_lists``.
 4. What the user can click: ``offers``, then ``moves`` and ``edits``.
 """

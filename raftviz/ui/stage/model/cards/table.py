@@ -45,18 +45,12 @@ from raftviz.raft.messages import AppendEntriesRequest, InstallSnapshotRequest
 from raftviz.raft.server import Follower, Leader
 from raftviz.ui.base.theme.snapshot_frame import SnapshotPart
 from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck, check_of
+from raftviz.ui.stage.model.cards.facts import cards_with_members, facts_of, uses_facts
 from raftviz.ui.stage.model.cards.focus import LogsFocus, focus_of
 from raftviz.ui.stage.model.cards.heads import RowHead, head_of
 from raftviz.ui.stage.model.cards.known_commits import known_commit
 from raftviz.ui.stage.model.cards.news import news_of, seen_news, shows_check
-from raftviz.ui.stage.model.cards.notes import (
-    Lines,
-    RowNote,
-    cards_with_members,
-    facts_of,
-    note_of,
-    uses_facts,
-)
+from raftviz.ui.stage.model.cards.notes import Lines, RowNote, note_of
 from raftviz.ui.stage.model.cards.read_flags import ReadFlag, read_flag
 from raftviz.ui.stage.model.cards.sessions import SessionTable, card_sessions, shows_sessions
 from raftviz.ui.stage.model.cards.snapshots import snapshot_parts

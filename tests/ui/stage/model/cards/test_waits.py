@@ -11,7 +11,8 @@ from raftviz.core.sim.secrecy.rules import OPEN_QUESTION, Phase, Secrecy
 from raftviz.core.sim.staging import (
     Staging,
 )
-from raftviz.ui.stage.model.cards.notes import RowNote, fact_wordings, facts_of, note_of, wordings
+from raftviz.ui.stage.model.cards.facts import fact_wordings, facts_of
+from raftviz.ui.stage.model.cards.notes import RowNote, note_of, wordings
 from raftviz.ui.stage.model.cards.read_flags import read_flag
 from raftviz.ui.stage.model.cards.table import RowBuilder, logs_table
 from raftviz.ui.stage.model.cards.vote_notes import CHANGED_RULE
