@@ -26,7 +26,7 @@ LIMITS = {
         ),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
         "maximum number of events in all branches": ("core.scenario.runner.MAX_EVENTS", ""),
-        "number of servers above which half as many events fit": (
+        "cluster size above which that event limit is halved": (
             "core.scenario.runner.LARGE_CLUSTER",
             "",
         ),
@@ -39,7 +39,7 @@ LIMITS = {
             "core.sim.server_settings.SHORTEST_TIMER_US",
             "ms",
         ),
-        "highest number of a client, such as 9 for C9": (
+        "highest client number, such as 9 for C9": (
             "core.scenario.tokens.MOST_CLIENTS",
             "",
         ),
@@ -50,13 +50,13 @@ LIMITS = {
             "",
         ),
         "maximum size of all files": ("system.packed_files.MAX_BYTES", "GB"),
-        "maximum size of the data from a pipe": ("system.input_copy.MAX_COPY", "GB"),
+        "maximum amount of data from a pipe": ("system.input_copy.MAX_COPY", "GB"),
         "maximum size of all archives after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
-        "maximum size of a line of a log file; longer lines are skipped": (
+        "maximum size of one line (longer lines are skipped)": (
             "extras.report.reading.log_blocks.LONGEST_LINE",
             "MB",
         ),
-        "maximum number of lines about Raft that the window shows as events": (
+        "maximum number of lines about Raft that the app shows as events": (
             "extras.report.log_files.MAX_SHOWN",
             "",
         ),
@@ -82,7 +82,7 @@ LIMITS = {
         "maximum size of a zip after unpacking": ("system.archives.MAX_UNPACKED", "GB"),
     },
     "Limits of checks": {
-        "longest election timeout of a program, in seconds": (
+        "longest election timeout your program can use, in seconds": (
             "extras.check.dialect.observation.LONGEST_TIMEOUT_S",
             "",
         ),

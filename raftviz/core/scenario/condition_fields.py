@@ -94,12 +94,12 @@ ENTRY_FIELDS: dict[str, Name] = {
             entry.index <= scene.hosts[entry.server].server.log.snapshot_index
             and facts.is_committed(scene, entry)
         ),
-        "in {point}: whether its server has replaced the entry with a snapshot since the question was asked",
+        "whether its server has replaced the entry with a snapshot since a lesson asked its “{point}” question",
         SWITCH,
     ),
     "is_deleted": Name(
         lambda scene, entry: not facts.is_in(scene, scene.hosts[entry.server].server.log, entry),
-        "in {point}: whether its server has deleted or lost the entry since the question was asked",
+        "whether its server has deleted or lost the entry since a lesson asked its “{point}” question",
         SWITCH,
     ),
 }
