@@ -22,7 +22,7 @@ MODULES = tuple(
         "teaching.lessons.control.controller",
         "teaching.slides.plans",
         "teaching.homework.controller",
-        "teaching.home.controller",
+        "home.controller",
         "shell.panel_table",
         "shell.view_commands",
         "shell.command_table",
