@@ -176,13 +176,13 @@ def numbered_window(window: MainWindow) -> QWidget:
     image_of(window)
     frames = window.places.frames
     places = (
-        (window.toolbar, 0.33, 0.5),
+        (window.toolbar, 0.25, 0.5),
         (window.canvas, 0.12, 0.25),
         (window.stage.logs, 0.55, 0.36),
         (window.caption_widget, 0.86, 0.5),
         (frames[Place.SELECTION], 0.55, 0.12),
         (frames[Place.HISTORY], 0.88, 0.04),
-        (window.play_bar, 0.73, 0.5),
+        (window.play_bar, 0.63, 0.5),
     )
     for number, (part, across, down) in enumerate(places, 1):
         label = QLabel(str(number), window, alignment=Qt.AlignmentFlag.AlignCenter)
