@@ -55,12 +55,16 @@ class Recorder:
         self.window = window
         self.person = Person(window, ManualClock())
         window.controller.clock = self.person.clock
+        window.stage.motion.source = window.controller
         self.encoder = GifEncoder()
+        self.has_seen_motion = False
         self.pointer = window.rect().center()
         self.is_pressed = False
 
     def frame(self, duration_ms: int = FRAME_MS) -> None:
         self.person.wait(FRAME_MS / 1_000, frames=4)
+        self.window.stage._show_frame()  # While the run is paused, only a real timer would paint this frame.
+        self.has_seen_motion |= self.window.stage.motion.is_busy
         self.keep_picture(duration_ms)
 
     def keep_picture(self, duration_ms: int) -> None:
@@ -175,6 +179,7 @@ def first_steps(window: MainWindow) -> Recorder:
     recorder.drag_to(slider.mapTo(window, on_slider(committed_us)))
     recorder.frame(2_500)
     assert session.time_us < elected_us
+    assert recorder.has_seen_motion
     return recorder
 
 
