@@ -28,6 +28,6 @@ Read in this order:
 1. ``controller`` opens a lesson, and ``active_lesson`` holds it.
 2. From the student to the lesson: ``step_controller`` for commands, and ``session_follower`` for events.
 3. From the lesson to the window: ``view_director`` for speed and panels, and ``task_watcher`` for tasks.
-4. What is stored: ``progress_recorder``, then ``unsaved_progress`` and ``homework_step``.
+4. What is stored: ``progress_recorder``, then ``unsaved_progress``. For homework: ``homework_step`` and ``stakes``.
 5. Side trips: ``side_trips``, then ``against_raft_story`` and ``solution_story``. For a ``{fix}``: ``fix_controller``.
 """
