@@ -18,7 +18,7 @@ FILE_OR_NAME = click.types.StringParamType()
 def with_files_expanded(command: click.Command, words: Sequence[str]) -> Iterator[str]:
     """Yield the words that follow the name of a command, with each file name expanded."""
     if isinstance(command, click.Group):
-        chosen = command.commands.get(keyword(words[0])) if words else None
+        chosen = command.get_command(click.Context(command), keyword(words[0])) if words else None
         yield from words[:1]
         yield from with_files_expanded(chosen, words[1:]) if chosen else words[1:]
         return
