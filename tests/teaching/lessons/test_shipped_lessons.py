@@ -22,7 +22,12 @@ from raftviz.teaching.lessons.library.catalog import (
 from raftviz.teaching.lessons.model.blocks import MeasurementTask, Task
 from raftviz.teaching.lessons.model.pointing import PointQuestion
 from raftviz.teaching.lessons.model.questions import DecisionQuestion
-from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_summaries
+from raftviz.teaching.lessons.parsing.outline import (
+    BUG_HUNTS,
+    CASES,
+    lesson_numbers,
+    shipped_summaries,
+)
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.random_runs import runs
@@ -181,10 +186,26 @@ def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -
     )
 
 
-def test_the_lessons_except_the_hunts_have_the_same_order_as_their_files() -> None:
+@pytest.mark.parametrize("folder", ["course", "challenges"])
+def test_numbered_files_have_the_order_of_the_app(folder: str) -> None:
+    files = [found.path for found in shipped_summaries() if found.path.parent.name == folder]
+    assert files
+    assert [int(file.name[:2]) for file in files] == [*range(1, len(files) + 1)]
+
+
+def test_each_lesson_is_in_the_folder_of_its_kind() -> None:
+    def folder_of(found) -> str:
+        if found.is_challenge:
+            return "challenges"
+        if found.name in lesson_numbers():
+            return "course"
+        return "cases" if found.part == CASES else "further"
+
+    assert [it.name for it in shipped_summaries() if it.path.parent.name != folder_of(it)] == []
+
+
+def test_no_two_lessons_have_the_same_order() -> None:
     lessons = [found.lesson for found in SHIPPED if not found.lesson.is_challenge]
-    orders = [lesson.order for lesson in lessons if lesson.part == CASES or not lesson.hides_bug]
-    assert orders == sorted(orders)
     assert len({lesson.order for lesson in lessons}) == len(lessons)
 
 
