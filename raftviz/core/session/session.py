@@ -362,6 +362,10 @@ class Session(HistoryCursor):
     def _switch_obstacle(self, *kinds: type[Action]) -> str:
         if Whiteboard not in kinds or self.history.is_live:
             return ""
+        if self._lesson_chooses_picture and self.staging.is_slide:
+            return (
+                "the slide decides when to use the whiteboard, so start a cluster of your own first"
+            )
         if self._lesson_chooses_picture:
             return "the lesson decides when to use the whiteboard, so leave the lesson first"
         if self.is_on_whiteboard:

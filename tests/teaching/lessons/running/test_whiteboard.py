@@ -37,6 +37,13 @@ def test_a_student_cannot_switch(step, is_on):
         run_at(step).session.dispatch(Whiteboard(is_on=is_on))
 
 
+def test_on_a_slide_the_refusal_does_not_speak_of_a_lesson():
+    session = run_at("history").session
+    session.spoilers.is_slide = True
+    with pytest.raises(ActionError, match="the slide decides"):
+        session.dispatch(Whiteboard(is_on=False))
+
+
 def test_a_history_ignores_what_the_student_did_before_the_click():
     run = run_at("history")
     run.session.dispatch(Crash(1))
