@@ -44,7 +44,8 @@ def test_a_long_test_is_also_slow(request: pytest.FixtureRequest) -> None:
 def test_each_change_runs_the_tests_of_raft_and_of_earlier_releases(
     clone: Path, pattern: str
 ) -> None:
-    # Rewording every lesson takes minutes, so only a sample of those tests runs for each change.
-    files = [file for file in (clone / "tests").glob(pattern) if file.stem != "test_reworded_work"]
+    # These replay every lesson, which takes minutes. Each change runs only a part of their tests.
+    sampled = ("test_reworded_work", "test_stored_links", "test_stored_progress")
+    files = [file for file in (clone / "tests").glob(pattern) if file.stem not in sampled]
     assert files
     assert [file for file in files if b"mark.long" in file.read_bytes()] == []

@@ -59,6 +59,7 @@ def checked_pictures(window, text: LessonText, step: str) -> Iterator[RestingPic
         yield picture
 
 
+@pytest.mark.long
 @with_keys("links", "name", "step", editions=(12,))
 def test_each_link_finds_its_place_while_its_words_are_shown(edition, work, window, name, step):
     text, found = LessonText.read(work / f"{name}.md"), set()
@@ -94,6 +95,7 @@ def test_each_quote_still_points_at_the_same_owners(qapp, edition, work, window,
     assert found == expected
 
 
+@pytest.mark.long
 @with_keys("outlined", "name", editions=(13,))
 def test_a_lesson_passes_its_check_without_a_warning(qapp, work, name):
     result = CliRunner().invoke(main, ["lessons", "check", str(work / f"{name}.md"), "--json"])

@@ -156,7 +156,7 @@ def test_a_place_is_at_the_step_to_which_its_id_leads(edition, work, student, le
 @pytest.mark.parametrize(
     ("edition", "student", "lesson"),
     [
-        (edition, student, lesson)
+        pytest.param(edition, student, lesson, marks=() if edition == 14 else pytest.mark.long)
         for edition in EDITIONS
         for student, places in stored(edition, "places").items()
         for lesson in places
