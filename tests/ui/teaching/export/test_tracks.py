@@ -149,7 +149,7 @@ def ring_of_page(ring, keys, count: int, time_us: int):
     spots = [*ground, *words, *tallies, *(spot for _, spot, _ in clients)]
     placed = [(keys[symbol], x, y) for symbol, x, y in spots]
     for _, (disc, x, y), _, _, crown, *_ in servers:
-        placed += [(keys[disc][0], x, y), *([(keys[crown[0][0]], *crown[0][1:])] if crown else [])]
+        placed += [(keys[disc][0], x, y), *([(keys[crown[0]], *crown[1:])] if crown else [])]
     timers = [value_at(track, count) for track in ring["timers"]]
     messages = []
     for first, last, look, _, since_us, duration, *rest in ring["messages"]:

@@ -195,7 +195,7 @@ def person(shared_window: SharedWindow, tmp_path: Path) -> Person:
 def test_the_column_has_the_goal_the_moves_and_the_refusing_rule(person: Person) -> None:
     keep_trying(person, at_end=True)
     move(person, acts.ReachVoters(3, (2,)))
-    for text in ("Elect two leaders", "S2 says no", RULES["vote-once"].text):
+    for text in ("Elect two leaders", "S2 votes no", RULES["vote-once"].text):
         assert text in words(person)
 
 

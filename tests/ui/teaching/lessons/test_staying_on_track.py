@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QLabel
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
-from raftviz.ui.teaching.student_decisions.consequence_view import GrowingStory
+from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 from tests.teaching.lessons.running.sample_tasks import BOARD
 from tests.teaching.lessons.sample_hunts import HEAD, QUESTIONS, TASK
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson_file
@@ -41,12 +41,14 @@ def test_an_answer_in_the_past_keeps_the_violation_of_a_hunt(opened):
 
 
 @pytest.mark.long
-def test_the_proof_comes_with_the_verdict_on_a_wrong_decision(opened):
+def test_the_proof_comes_with_the_verdict_on_a_corrected_decision(opened):
     student = opened(REPAIR + PROOF, REPAIR_HEAD)
     lessons = student.place.lessons
-    while decision := student.run.current.open_decision:
-        lessons.steps.answer(float(not decision.right))
+    lessons.steps.answer(float(not student.run.current.open_decision.right))
     lessons.side_trips.close()
+    while decision := student.run.current.open_decision:
+        lessons.steps.answer(decision.right)
+    student.place.buttons.on.click()  # This skips to the verdict.
     QApplication.processEvents()
     assert any(card.isVisible() for card in student.place.findChildren(ProofCard))
 
@@ -78,19 +80,19 @@ def test_a_long_proof_takes_no_room_from_an_explanation(opened):
 
 
 @pytest.mark.long
-def test_a_growing_story_keeps_its_newest_line_in_view(opened, qtbot, request):
+def test_the_end_of_a_wrong_answer_scrolls_into_view(opened, qtbot, request):
     student = opened(REPAIR, REPAIR_HEAD)
     lessons, page = student.place.lessons, student.place._page
     lessons.steps.answer(float(not student.run.current.open_decision.right))
     player = lessons.side_trips.player
     player.finish_search()
-    page.limit_height(12 * page.fontMetrics().height())
+    page.limit_height(8 * page.fontMetrics().height())
     request.addfinalizer(lambda: page.limit_height(None))
     QApplication.processEvents()
     player.go_on()
-    story = page.widget().findChild(GrowingStory)
+    view = page.widget().findChild(ConsequenceView)
     qtbot.waitUntil(lambda: page.verticalScrollBar().value() > 0)
-    qtbot.waitUntil(lambda: not story.outcome.visibleRegion().isEmpty())
+    qtbot.waitUntil(lambda: not view.main.visibleRegion().isEmpty())
 
 
 def test_each_line_of_a_long_proof_is_below_the_previous_one(opened):

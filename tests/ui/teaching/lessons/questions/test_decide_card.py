@@ -212,7 +212,7 @@ def test_the_endings_show_each_response_to_a_client(window):
 @pytest.mark.long
 @pytest.mark.usefixtures("shipped")
 def test_an_ending_marks_only_servers_that_it_names(window):
-    endings = endings_of(window, "replicating-a-command", 6, 3)
+    endings = endings_of(window, "replicating-a-command", 7, 3)
     assert endings.yours.table.harm.tiles == {(3, 3)}
 
 
