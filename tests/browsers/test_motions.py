@@ -4,13 +4,14 @@ from fractions import Fraction
 from pathlib import Path
 from zlib import crc32
 
+import msgspec
 import pytest
 from selenium.webdriver import Keys
 
 from raftviz.core.session.playback import SPEEDS
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.server import Leader
-from raftviz.ui.stage.motion.gestures import Tween, duration_ms, pose_at
+from raftviz.ui.stage.motion.gestures import Gesture, duration_ms, pose_at
 from tests.browsers.browser import Browser
 from tests.browsers.page_fixtures import EVENTFUL, browser, started
 from tests.browsers.real_time import AFTER_ALL_MOTIONS_MS, pass_real_time, stop_real_time
@@ -137,7 +138,7 @@ def test_the_script_has_the_poses_of_the_window(browser, qapp, tmp_path, scenari
     stored = block_of(path, "data")["slides"][0]["panes"][0][picture]["motions"]["gestures"]
     assert len(stored) > 5
     for rows in stored:
-        gesture = tuple(Tween(*row) for row in rows)
+        gesture = msgspec.convert(rows, Gesture)
         edges_ms = [edge for tween in gesture for edge in (tween.start_ms, tween.end_ms)]
         ages_ms = [*edges_ms, *(age + 0.5 for age in range(-20, duration_ms(gesture) + 20, 7))]
         expected = [pytest.approx(pose_at(gesture, age)._asdict(), abs=1e-9) for age in ages_ms]
