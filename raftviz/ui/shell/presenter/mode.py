@@ -39,7 +39,7 @@ TOO_SOON = "To show the answer, wait a second and press again."
 FIRST_SLIDE = "This is the first slide."
 LAST_SLIDE = "This is the last slide."
 HOW_TO_END = "Press Esc twice to end the presentation."
-HOW_TO_PRESENT = "Press PgDown to go on, PgUp to go back, and Esc twice to end."
+HOW_TO_PRESENT = native_keys("Press PgDown to go on, PgUp to go back, and Esc twice to end.")
 STILL_SEARCHING = "Still searching. Press Esc to go back to the slide."
 
 _WHY_SCALE = 1.5
@@ -202,7 +202,7 @@ class PresenterMode(QObject):
         mode = Mode("Exit presenter mode", lambda: self.showing, self._end_if_confirmed)
         window.context.modes.enter(mode, has_hint=True)
         if plans.shows_chapters:
-            self.say(native_keys(HOW_TO_PRESENT))
+            self.say(HOW_TO_PRESENT)
 
     def _suspend_talk(self) -> Resume | None:
         """End the talk, unless the teacher shows a run or other slides to the same class. Esc leaves such a run."""

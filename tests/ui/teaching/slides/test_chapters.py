@@ -8,7 +8,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash, Restart
 from raftviz.files.scenario_files import read_scenario
 from raftviz.system.generators import result_of
-from raftviz.system.platforms.keyboard import native_keys
 from raftviz.teaching.slides.chapters import chapters_of
 from raftviz.ui.shell.presenter.mode import HOW_TO_PRESENT
 from tests.ui.teaching.slides.class_window import (
@@ -177,7 +176,7 @@ def test_all_chapters_share_one_layout(talk):
 
 def test_the_talk_begins_by_naming_its_keys(talk):
     present(talk)
-    assert talk.window.presenter.prompt.text == native_keys(HOW_TO_PRESENT)
+    assert talk.window.presenter.prompt.text == HOW_TO_PRESENT
 
 
 def test_a_new_demo_waits_with_a_leader_and_nothing_to_commit(person):
