@@ -12,6 +12,7 @@ from raftviz.core.session.playback import SPEEDS
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.motion.gestures import Gesture, duration_ms, pose_at
+from raftviz.ui.teaching.export.page_html import WEB_FILES
 from tests.browsers.browser import Browser
 from tests.browsers.page_fixtures import EVENTFUL, browser, started
 from tests.browsers.real_time import AFTER_ALL_MOTIONS_MS, pass_real_time, stop_real_time
@@ -123,8 +124,11 @@ def test_playback_has_motions_only_below_half_speed(browser, event_us):
     assert moving == [SPEEDS[half - 1]]
 
 
+MOTION_SCRIPT = (WEB_FILES / "motion.js").read_text("utf-8")
+
+# Firefox hides a page's classes and constants from a test's script, so this one runs after MOTION_SCRIPT.
 POSES = """
-const [gesture, ages] = arguments;
+const [data, gesture, ages] = arguments;
 const motions = new Motions({ gestures: [gesture] });
 return ages.map((age) => motions.pose(0, age));
 """
@@ -135,11 +139,13 @@ return ages.map((age) => motions.pose(0, age));
 def test_the_script_has_the_poses_of_the_window(browser, qapp, tmp_path, scenario, picture):
     path = write_page(tmp_path / "run.html", whole(session_of(scenario)))
     browser.open(path)
-    stored = block_of(path, "data")["slides"][0]["panes"][0][picture]["motions"]["gestures"]
+    data = block_of(path, "data")
+    stored = data["slides"][0]["panes"][0][picture]["motions"]["gestures"]
     assert len(stored) > 5
     for rows in stored:
         gesture = msgspec.convert(rows, Gesture)
         edges_ms = [edge for tween in gesture for edge in (tween.start_ms, tween.end_ms)]
         ages_ms = [*edges_ms, *(age + 0.5 for age in range(-20, duration_ms(gesture) + 20, 7))]
         expected = [pytest.approx(pose_at(gesture, age)._asdict(), abs=1e-9) for age in ages_ms]
-        assert browser.run(POSES, rows, ages_ms) == expected, gesture
+        poses = browser.run(MOTION_SCRIPT + POSES, {"motion": data["motion"]}, rows, ages_ms)
+        assert poses == expected, gesture
