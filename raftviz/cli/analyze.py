@@ -99,7 +99,7 @@ def _lines(answers: PositionAnswers, moment: Moment | None) -> Iterator[str]:
         yield position_text(answers.position) + "\n"
     if remarks := reading_remarks(answers.position):
         yield remarks + "\n"
-    yield f"Can these logs occur? {answer_text.origin_word(answers.origin)}\n  {answers.origin.reason}\n"
+    yield f"Are these logs possible? {answer_text.origin_word(answers.origin)}\n  {answers.origin.reason}\n"
     if answers.has_unclear_size:
         yield "Who can win the next election? Unknown.\n\nAll entries: unknown"
         return

@@ -34,7 +34,7 @@ from raftviz.ui.panels.history.rows import (
 )
 from raftviz.ui.stage.caption.widget import CaptionWidget
 
-EMPTY = "Nothing has happened yet. Press Space to play. Elections, writes, and failures will appear here."
+EMPTY = "Nothing has happened yet. Elections, writes, and failures will appear here."
 
 READING = "Reading events…"
 
