@@ -1,7 +1,8 @@
 """Tables in the guides that repeat the code: settings, conditions, limits and others.
 
-In a guide, a line such as ``[//]: # (table: Actions)`` stands above each of these tables. Readers do
-not see this line. After a change of the code, run ``python -m tests.guides.tables`` to update the tables.
+In a guide, each of these tables follows a hidden line such as ``[//]: # (table: Actions)``. Where the app
+explains the names itself, the guide only lists them, after a line such as ``[//]: # (list: Panels)``.
+After changing the code, run ``python -m tests.guides.tables`` to update both kinds.
 """
 
 import re
@@ -9,12 +10,13 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from raftviz.cli.scenario_language import LANGUAGE
+from raftviz.core.properties.properties import FIGURE_3
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.server_fields import SERVER_FIELDS
 from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
-from raftviz.files.scenario_files import read_scenario, shipped_scenarios
+from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.teaching.lessons.model.cases import CASE_RULES
 from raftviz.teaching.lessons.model.need_words import NEED_WORDS
 from tests.guides.limits import LIMITS, limit_value
@@ -22,6 +24,16 @@ from tests.guides.limits import LIMITS, limit_value
 GUIDES = Path(__file__).parents[2] / "docs"
 
 TABLE = re.compile(r"^(\[//\]: # \(table: (.+)\)\n)\n*(?:\|.*\n)*\n*", re.MULTILINE)
+
+LIST = re.compile(r"^(\[//\]: # \(list: (.+)\)\n)\n*(?:> .*\n)*\n*", re.MULTILINE)
+
+LISTS = {
+    "Groups in patterns": FACTS,
+    "Events in patterns": EVENTS,
+    "Panels": [keyword(panel_title(panel)) for panel in PanelId],
+    "Scenarios": shipped_scenarios(),
+    "Other properties": [row[0] for row in LANGUAGE["Properties"][len(FIGURE_3) :]],
+}
 
 HEADINGS = {
     "Actions": "action, effect",
@@ -34,7 +46,6 @@ HEADINGS = {
     "Log entry fields in conditions": "field, value",
     "Message fields in conditions": "field, value",
     "Functions in conditions": "function, value",
-    "Properties": "property, meaning",
 }
 """The headings of the tables that ``raftviz actions`` prints."""
 
@@ -58,7 +69,7 @@ def prose(text: str) -> str:
 def table(name: str) -> str:
     """Return a table in Markdown."""
     rows: Iterable[tuple[str, ...]]
-    if name in LANGUAGE:
+    if name in HEADINGS:
         headings = HEADINGS[name]
         rows = [(code(word), prose(text)) for word, text, *_examples in LANGUAGE[name]]
     elif name in LIMITS:
@@ -66,20 +77,9 @@ def table(name: str) -> str:
         rows = [(limit, limit_value(*value)) for limit, value in LIMITS[name].items()]
     else:
         headings, rows = {
-            "Scenarios": (
-                "scenario, title",
-                [
-                    (code(scenario), read_scenario(scenario).title)
-                    for scenario in shipped_scenarios()
-                ],
-            ),
-            "Events in patterns": (
-                "event, meaning",
-                [(code(event), text) for event, text in EVENTS.items()],
-            ),
-            "Groups in patterns": (
-                "group, meaning",
-                [(code(fact), text) for fact, text in FACTS.items()],
+            "Properties in Figure 3": (
+                "property, meaning",
+                [(code(row[0]), row[1]) for row in LANGUAGE["Properties"][: len(FIGURE_3)]],
             ),
             "Further fields of a server": (
                 "field, meaning",
@@ -100,10 +100,6 @@ def table(name: str) -> str:
                     for row in NEED_WORDS
                 ],
             ),
-            "Panels": (
-                "panel, id",
-                [(title, code(keyword(title))) for title in map(panel_title, PanelId)],
-            ),
             "Rules": (
                 "chapter, ids",
                 [
@@ -121,6 +117,9 @@ def table(name: str) -> str:
 def with_current_tables(guide: str) -> str:
     """Return the text of a guide with the tables that belong to the current code."""
     text = TABLE.sub(lambda found: f"{found[1]}\n{table(found[2])}\n", guide)
+    text = LIST.sub(
+        lambda found: f"{found[1]}\n> {', '.join(map(code, LISTS[found[2]]))}\n\n", text
+    )
     return text.rstrip("\n") + "\n"
 
 

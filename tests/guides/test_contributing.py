@@ -6,13 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.guides.tables import GUIDES
+GROUPS = ("core", "tools", "teaching", "ui")
+"""The packages that only hold other packages, like those in ``UI_GROUPS``."""
 
-GROUPS = ("core", "tools", "teaching")
-"""The packages whose subpackages the first table of the architecture guide lists."""
-
-UI_GROUPS = ("base", "stage", "panels", "tools", "teaching")
-"""The packages of ``ui/`` whose subpackages its second table lists."""
+UI_GROUPS = ("ui/base", "ui/stage", "ui/panels", "ui/tools", "ui/teaching")
 
 
 @pytest.fixture
@@ -20,9 +17,8 @@ def contributing(clone: Path) -> str:
     return (clone / "CONTRIBUTING.md").read_text(encoding="utf-8")
 
 
-def packages_in(folder: Path, pattern: str = "*") -> set[str]:
-    files = folder.glob(f"{pattern}/__init__.py")
-    return {file.parent.relative_to(folder).as_posix() for file in files}
+def packages_in(folder: Path) -> set[str]:
+    return {file.parent.name for file in folder.glob("*/__init__.py")}
 
 
 def tables_of(text: str) -> list[list[str]]:
@@ -43,14 +39,11 @@ def test_the_layout_lists_every_package(contributing: str, clone: Path) -> None:
     assert set(tables_of(contributing)[0]) == packages_in(clone / "raftviz")
 
 
-def test_the_architecture_lists_every_subpackage_and_feature(clone: Path) -> None:
-    architecture = (GUIDES / "development" / "architecture.md").read_text(encoding="utf-8")
-    package, ui = clone / "raftviz", clone / "raftviz" / "ui"
-    features = {name for group in UI_GROUPS for name in packages_in(ui, f"{group}/*")}
-    assert list(map(set, tables_of(architecture)[:2])) == [
-        {name for group in GROUPS for name in packages_in(package, f"{group}/*")},
-        features | packages_in(ui).difference(UI_GROUPS),
-    ]
+@pytest.mark.parametrize("group", GROUPS + UI_GROUPS)
+def test_a_group_introduces_each_of_its_packages(clone: Path, group: str) -> None:
+    folder = clone / "raftviz" / group
+    introduction = (folder / "__init__.py").read_text(encoding="utf-8")
+    assert packages_in(folder) <= set(re.findall(r"``(\w+)``", introduction))
 
 
 def test_the_packages_have_the_order_of_the_import_contract(contributing: str, clone: Path) -> None:
