@@ -100,10 +100,13 @@ class SteadyRow(FlowRow):
 
     _held: tuple[tuple[QWidget, QSize], ...] = ()
     """The slots while the pointer is in the row. If a widget has several, all but its last are gaps."""
+    _held_width = 0
+    """The row's width when the pointer entered. A scroll bar that appears later mustn't rewrap the lines."""
 
     def close_gaps(self) -> None:
         """Put the visible widgets into their usual places."""
         self._held = ()
+        self._held_width = self.width()
         self.updateGeometry()
         self._arrange()
 
@@ -117,6 +120,10 @@ class SteadyRow(FlowRow):
             elif position is None or size.width() > slots[position][1].width():
                 slots.append((widget, size))
         return slots
+
+    def _places(self, width: int) -> dict[QWidget, QRect]:
+        is_held = self.underMouse() and width != _UNLIMITED_PX
+        return super()._places(self._held_width if is_held else width)
 
     def _arrange(self) -> None:
         self._held = tuple(self._slots()) if self.underMouse() else ()

@@ -200,6 +200,17 @@ def test_no_other_button_slides_under_the_pointer(
     assert pointed <= {clicked}
 
 
+def test_the_buttons_keep_their_lines_if_a_scroll_bar_narrows_them(person: Person) -> None:
+    person.click_server(followers(person)[0])
+    row = person.inspector.actions_row
+    before = button_places(person)
+    with pointing_at(selection_buttons(person.window)["crash"]):
+        row.resize(row.width() // 2, row.height())
+        assert [button.pos() for button in before] == [
+            row.mapFrom(person.window, place.topLeft()) for place in before.values()
+        ]
+
+
 def test_the_gap_of_a_button_closes_when_the_pointer_leaves(person: Person) -> None:
     person.click_server(followers(person)[0])
     clicked = selection_buttons(person.window)["compact"]
