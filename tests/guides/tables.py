@@ -28,8 +28,6 @@ TABLE = re.compile(r"^(\[//\]: # \(table: (.+)\)\n)\n*(?:\|.*\n)*\n*", re.MULTIL
 LIST = re.compile(r"^(\[//\]: # \(list: (.+)\)\n)\n*(?:> .*\n)*\n*", re.MULTILINE)
 
 LISTS = {
-    "Groups in patterns": FACTS,
-    "Events in patterns": EVENTS,
     "Panels": [keyword(panel_title(panel)) for panel in PanelId],
     "Scenarios": shipped_scenarios(),
     "Other properties": [row[0] for row in LANGUAGE["Properties"][len(FIGURE_3) :]],
@@ -80,6 +78,14 @@ def table(name: str) -> str:
             "Properties in Figure 3": (
                 "property, meaning",
                 [(code(row[0]), row[1]) for row in LANGUAGE["Properties"][: len(FIGURE_3)]],
+            ),
+            "Events in patterns": (
+                "event, meaning",
+                [(code(event), prose(text)) for event, text in EVENTS.items()],
+            ),
+            "Groups in patterns": (
+                "group, meaning",
+                [(code(fact), prose(text)) for fact, text in FACTS.items()],
             ),
             "Further fields of a server": (
                 "field, meaning",

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
 from raftviz.extras.report.log_choice import known_programs
-from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS, IDENTITY, role_in
+from raftviz.extras.report.patterns.log_facts import FACTS, IDENTITY, role_in
 from raftviz.extras.report.patterns.log_pattern import (
     LogPattern,
     SlowPatternError,
@@ -142,11 +142,7 @@ class ImportDialog(Dialog):
         self.fault = text_label(tone="broken")
         self.fault.hide()
         help_page = PageBrowser("Group names")
-        groups = (self._help_row(fact, meaning, fact) for fact, meaning in FACTS.items())
-        events = (self._help_row(event, meaning, "event") for event, meaning in EVENTS.items())
-        help_page.setHtml(
-            "".join((_HELP, *groups, "<p>An <b>event</b> is one of these:</p>", *events))
-        )
+        help_page.setHtml(_HELP + "".join(map(self._help_row, FACTS)))
         self.add = push_button(
             "Add line to pattern",
             self.add_line,
@@ -178,10 +174,10 @@ class ImportDialog(Dialog):
         )
         column_layout(self, top, self.hint, (sides, 1), foot, margins=(20, 16, 20, 16), spacing=10)
 
-    def _help_row(self, name: str, meaning: str, fact: str) -> str:
+    def _help_row(self, fact: str) -> str:
         color = self._colors[fact]
         style = f"background-color: {color.fill}; color: {color.on_fill}"
-        return f'<p style="margin: 3px 0"><span style="{style}">&nbsp;{name}&nbsp;</span> {escape(meaning)}</p>'
+        return f'<p style="margin: 3px 0"><span style="{style}">&nbsp;{fact}&nbsp;</span> {escape(FACTS[fact])}</p>'
 
     # Choose files and a pattern
 

@@ -7,10 +7,8 @@ from PySide6.QtWidgets import QApplication
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.extras.report.window.controller import LogController
 from raftviz.extras.report.window.import_dialog import ImportDialog
-from raftviz.ui.base.widgets.safe_html import PageBrowser
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.ui.user import Person, SharedWindow
 
@@ -141,9 +139,3 @@ def test_html_in_a_log_is_shown_as_text(person: Person, tmp_path: Path) -> None:
 @pytest.mark.usefixtures("dialog")
 def test_an_unknown_format_opens_no_second_dialog(person: Person) -> None:
     assert not person.is_asked()
-
-
-@pytest.mark.slow
-def test_the_dialog_explains_every_group_and_event(dialog: ImportDialog) -> None:
-    explained = dialog.findChild(PageBrowser).toPlainText()
-    assert [name for name, meaning in {**FACTS, **EVENTS}.items() if meaning not in explained] == []
