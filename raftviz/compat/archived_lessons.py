@@ -1,6 +1,6 @@
 """The lessons of earlier releases, whose files store the name of a lesson instead of its text.
 
-The archives are in ``compat/archive``. They never change, and there won't be any more.
+The archives are in ``compat/archive``. They never change.
 """
 
 from functools import cache, lru_cache
@@ -25,12 +25,16 @@ _EDITIONS = {
     12: "twelfth",
     13: "thirteenth",
     14: "fourteenth",
+    15: "fifteenth",
 }
 
+LAST_WITHOUT_COPIES = 14
+"""After this edition, a saved plan contains its lessons, and each copy names its original."""
 
-def editions_since(first: int) -> tuple[str, ...]:
+
+def editions_since(first: int, last: int = max(_EDITIONS)) -> tuple[str, ...]:
     """Return the archives from this edition on, the latest first."""
-    return tuple(name for number, name in reversed(_EDITIONS.items()) if number >= first)
+    return tuple(name for number, name in reversed(_EDITIONS.items()) if first <= number <= last)
 
 
 ARCHIVED = tuple(name for number, name in _EDITIONS.items() if number <= 5)
@@ -70,7 +74,8 @@ def archived_ids(edition: str) -> tuple[LessonIds, ...]:
 
 def texts_with_own_clients() -> list[str]:
     """Return the archived lessons whose stored copies give each passenger a client of its own."""
-    return [text for edition in editions_since(10) for text in _files("lessons", edition).values()]
+    editions = editions_since(10, LAST_WITHOUT_COPIES)
+    return [text for edition in editions for text in _files("lessons", edition).values()]
 
 
 @cache

@@ -1,11 +1,11 @@
 """Find the archived lesson for a slide that only links to it.
 
-The slide can name an edition, as in ``{stops} edition 4``. ``{stops} current`` means the sixth or a later one.
+The slide can name an edition, as in ``{stops} edition 4``. ``{stops} current`` means one from the sixth to the fourteenth.
 With neither, numbered stops belong to the second edition and named stops to the fifth. Homework gets the first.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -54,13 +54,14 @@ def _versions(name: str, step: str, heading: str, stops: Collection[str]) -> tup
     if weekly_bug.day_of_week(name):
         return ("",)
     if stops:
-        return *dict.fromkeys(text for text, _ in _with_step(name, step, since=6)), ""
+        editions = archives.editions_since(6, archives.LAST_WITHOUT_COPIES)
+        return *dict.fromkeys(text for text, _ in _with_step(name, step, editions)), ""
     return _text_of_replaced_step(name, step), ""
 
 
-def _with_step(name: str, step: str, since: int) -> Iterator[tuple[str, LessonIds]]:
+def _with_step(name: str, step: str, editions: Iterable[str]) -> Iterator[tuple[str, LessonIds]]:
     """Yield the text and ids of each archived version of a lesson that has the step, the latest first."""
-    for edition in archives.editions_since(since):
+    for edition in editions:
         if found := archives.linked_lesson(edition, name, step):
             ids = lesson_summary(Path(found[0]), found[1]).ids
             if not step or ids.step_index(step) is not None:
@@ -72,7 +73,7 @@ def _text_of_replaced_step(name: str, step: str) -> str:
     installed = {summary.name: summary.ids for summary in shipped_summaries()}
     if name in installed and (not step or step in installed[name].steps):
         return ""
-    for text, ids in _with_step(name, step, since=12):
+    for text, ids in _with_step(name, step, archives.editions_since(12)):
         heir = installed.get(ids.name)
         if heir is None or (step and ids.former_steps.get(step, step) not in heir.steps):
             return text
