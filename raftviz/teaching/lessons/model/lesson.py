@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from functools import cached_property
+from itertools import pairwise
 from typing import TypeVar
 
 import attrs
@@ -59,6 +60,10 @@ class LessonStep:
     former_ids: tuple[str, ...] = ()
     """The ids of removed steps that now lead to this step."""
     labels: ServerLabels = attrs.field(default=(), repr=False)
+    rule_ids: tuple[str, ...] = attrs.field(default=(), repr=False)
+    """The lines of Figure 2 that the step shows at its end."""
+    part_title: str = attrs.field(default="", repr=False)
+    """The title of the part that this step begins, or an empty text."""
     passengers: frozenset[str] = attrs.field(default=frozenset(), repr=False, eq=False)
     precedes_fix: bool = attrs.field(default=False, repr=False, eq=False)
     """Whether a later step has a ``{fix}``, whose rule this step must not give away."""
@@ -211,6 +216,8 @@ class Lesson:
     steps: tuple[LessonStep, ...]
     about: str = attrs.field(default="", repr=False)
     """The sentence below the title on the lesson's card."""
+    skill: str = attrs.field(default="", repr=False, kw_only=True)
+    """The words that complete “You can now …” at the lesson's end."""
     folder: str = ""
     former_names: tuple[str, ...] = ()
     """Names that the lesson had before. Links and stored progress can still contain them."""
@@ -248,6 +255,12 @@ class Lesson:
     def servers(self) -> int:
         """The number of servers at the end of the lesson."""
         return self.settings.servers + self.new_servers
+
+    @property
+    def parts(self) -> list[range]:
+        """The indexes of the steps in each part. Most lessons have one part."""
+        firsts = (number for number, step in enumerate(self.steps) if step.part_title)
+        return [range(first, end) for first, end in pairwise((0, *firsts, len(self.steps)))]
 
     @property
     def draw(self) -> int:

@@ -62,6 +62,7 @@ from raftviz.teaching.lessons.parsing.outline import FrontMatter
 from raftviz.teaching.lessons.parsing.point_parser import parse_point
 from raftviz.teaching.lessons.parsing.question_parser import parse_question
 from raftviz.teaching.lessons.parsing.rewording import without_was
+from raftviz.teaching.lessons.parsing.rules_and_parts import read_part, read_rule_ids
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import RULE_NAMES
@@ -302,6 +303,12 @@ class DirectiveParser:
     def _labels(self, directive: Directive) -> Block:
         return read_labels(directive, self.servers)
 
+    def _rules(self, directive: Directive) -> Block:
+        return read_rule_ids(directive)
+
+    def _part(self, directive: Directive) -> Block:
+        return read_part(directive)
+
     def _notes(self, directive: Directive) -> Block:
         return Notes(directive.line, unescaped(directive.whole_text))
 
@@ -446,6 +453,8 @@ class DirectiveParser:
         "play": (_play, "a sentence that says what happens", _STATEMENTS),
         "watch": (_watch, "", ""),
         "labels": (_labels, "", LABEL_FORM),
+        "rules": (_rules, "", ""),
+        "part": (_part, "the part's title", ""),
         "bugfix": (_bugfix, "", ""),
         "compare": (_compare, "", ""),
         "hint": (_hint, "", ""),

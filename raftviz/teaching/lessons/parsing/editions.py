@@ -32,7 +32,18 @@ _END_OF_SETTINGS = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 _SETTING_FOR_LISTS = re.compile(
     r"(?:title|about|part|order|minutes|goals|former_names|former_links|copy_of|needs|show|hide):"
 )
-_ONLY_SHOWN = ("hint", "notes", "proof", "claim", "chain", "attempt", "labels", "idea")
+_ONLY_SHOWN = (
+    "hint",
+    "notes",
+    "proof",
+    "claim",
+    "chain",
+    "attempt",
+    "labels",
+    "idea",
+    "rules",
+    "part",
+)
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _DIAGRAM = re.compile(r"^(?:diagram|lanes|follow):.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
@@ -96,12 +107,13 @@ def _without_show(watch: re.Match[str]) -> str:
 
 def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
     """Yield the settings, a mark for each step, and the directives without their sentences."""
-    fence, name, is_kept, marks = "", "", True, 0
+    fence, name, is_kept, marks, is_skill = "", "", True, 0, False
     for line in text.splitlines():
         if marks < 2:
             if _END_OF_SETTINGS.fullmatch(line):
                 marks += 1
-            yield "" if _SETTING_FOR_LISTS.match(line) else line
+            is_skill = line.startswith("skill:") or (is_skill and line.startswith(" "))
+            yield "" if is_skill or _SETTING_FOR_LISTS.match(line) else line
         elif fence and line.strip().startswith(fence) and not line.strip().strip(fence[0]):
             fence = ""
         elif fence:

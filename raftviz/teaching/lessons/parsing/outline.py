@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 _KEYS = (
     "title", "part", "order", "minutes", "servers", "seed", "cluster", "start", "goals", "challenge",
     "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide", "needs",
-    "former_links", "count", "about", "optional_after", "copy_of",
+    "former_links", "count", "about", "optional_after", "copy_of", "skill",
 )  # fmt: skip
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)

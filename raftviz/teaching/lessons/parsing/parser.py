@@ -64,6 +64,7 @@ from raftviz.teaching.lessons.parsing.outline import (
 )
 from raftviz.teaching.lessons.parsing.question_lines import answer_warnings
 from raftviz.teaching.lessons.parsing.rewording import without_was
+from raftviz.teaching.lessons.parsing.rules_and_parts import split_part, split_rules
 from raftviz.teaching.lessons.parsing.slider_parser import check_after_sliders
 
 MAX_SIZE = 60_000
@@ -127,6 +128,11 @@ def _read_lesson(
     if not steps:
         message = "a lesson needs at least one step; start each step with a “# heading”"
         raise ScriptError(message, len(lines), 1)
+    if steps[0].part_title:
+        message = (
+            "the first part needs no “{part}”; move it to the step that begins the second part"
+        )
+        raise ScriptError(message, steps[0].line, 1)
     for warning in directives.draft.warnings:
         if warning.is_mistake:
             directives.add_mistake(warning.sentence, warning.line)
@@ -152,6 +158,7 @@ def _read_lesson(
             for step in steps
         ),
         about=head.words("about", ""),
+        skill=head.words("skill", ""),
         folder=folder,
         former_names=head.former_names,
         candidates=candidates,
@@ -281,6 +288,8 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
     """Create a step. Consecutive paragraphs become one block."""
     words, own, former = split_title(title)
     labels, blocks = split_labels(blocks)
+    rule_ids, blocks = split_rules(blocks)
+    part_title, blocks = split_part(blocks)
     if not words:
         raise ScriptError("this step's heading is empty; add a title after “#”", line, 1)
     if not blocks:
@@ -301,7 +310,9 @@ def _step(title: str, line: int, blocks: list[Block], details: DetailChange) -> 
         if isinstance(block, ViewDirective):
             details = details.then(block.details)
     ids = [own_or_derived_id(id_, words, STEP_ID, line) for id_ in (own, *former)]
-    return LessonStep(words, line, tuple(joined), ids[0], details, tuple(ids[1:]), labels)
+    return LessonStep(
+        words, line, tuple(joined), ids[0], details, tuple(ids[1:]), labels, rule_ids, part_title
+    )
 
 
 def _with_results_in_tasks(blocks: list[Block]) -> list[Block]:
