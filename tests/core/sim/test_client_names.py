@@ -24,7 +24,7 @@ def sale(*requests: str):
         (("book Ann", "book Bob"), ["C1"]),
         (("book Ann", "book Ann from C2"), ["Ann", "Ann (2)"]),
         (("book Ann", "book Bob from C2", "book Eve from C2"), ["Ann", "Bob"]),
-        (("book Ann from C1", "book Bob"), ["Ann"]),
+        (("book Ann from C1", "book Bob"), ["C1"]),
         (("book S2", "book C1 from C2"), ["C1", "C2"]),
     ],
 )
@@ -34,10 +34,10 @@ def test_a_client_has_one_name_in_the_whole_branch(requests, names):
         assert [*map(attrs.evolve(end, count=count).naming.name, end.state.clients)] == names
 
 
-def test_a_student_who_reuses_a_client_does_not_rename_it():
+def test_a_client_that_a_student_reuses_is_not_named_after_another_passenger():
     end = sale("book Ann", "book Bob")
     end.history.client_plan = ClientPlan({-1: "Ann"}, reuses_clients=True)
-    assert end.naming.name(-1) == "Ann"
+    assert end.naming.name(-1) == "C1"
 
 
 def test_files_keep_the_number():

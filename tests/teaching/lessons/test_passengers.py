@@ -44,6 +44,16 @@ def test_a_booking_in_a_lesson_of_a_teacher_comes_from_the_first_idle_client():
     assert client_of_booking(start_lesson("# One\nBook.\n", HEAD)) == 1
 
 
+@pytest.mark.parametrize(("passenger", "client"), [("Bob", -2), ("Kim", -3)])
+def test_a_lesson_that_names_its_clients_gives_each_booking_its_own(passenger, client):
+    task = '```{until} Book.\nanswered == 2\n```\n```{solution}\nrequest "book Bob" from C2\n```\n'
+    run = start_lesson(f"# One\nBook.\n{task}", HEAD.replace("to S1", "to S1 from C1"))
+    run.guide_user()
+    session = run.session
+    assert session.dispatch(session.as_meant(Request(f"book {passenger}", 1))).part == client
+    assert session.moment.naming.name(client) == passenger
+
+
 def test_a_client_is_neutral_before_a_later_step_reuses_it():
     run = start_lesson('# One\nLook.\n# Two\nLook.\n```{do}\nrequest "book Bob"\n```\n', HEAD)
     assert run.session.moment.naming.name(-1) == "C1"

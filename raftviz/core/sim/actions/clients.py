@@ -96,10 +96,11 @@ def with_own_client(act: Action, at: Moment | World) -> Action:
     if isinstance(act, Request):
         if not (passenger := passenger_of(act.command)):
             return act
+        is_solution = isinstance(at, Moment) and act.command in at.staging.bookings
         for address in (address for address, known in names.items() if known == passenger):
             own = clients.get(address)
             # If a reserved client were busy, the lesson could not make its own booking.
-            if own.operation is None if own else address not in plan.passengers:
+            if own.operation is None if own else is_solution or address not in plan.passengers:
                 return attrs.evolve(act, client=-address)
     elif not (act.every_us and names) or any(known.every_us for known in clients.values()):
         return act

@@ -47,12 +47,12 @@ def passengers_of(
     """Return the passengers for the states of the clients at the start and after each action, oldest first.
 
     Each action also says whether it has chosen its client. A client that was chosen for a booking belongs to
-    that passenger, even if it later books for others.
+    that passenger, even if it's later chosen to book for others.
     """
     bookings = [(client.id, "") for client in start if client.serial or client.every_us]
     owned = set()
     for client, is_chosen in after_actions:
-        if client.id in owned:
+        if is_chosen and client.id in owned:
             continue
         command = client.waiting or (client.operation.command.text if client.operation else "")
         passenger = passenger_of(command)
@@ -71,14 +71,14 @@ def is_named_after(name: str, passenger: str) -> bool:
 
 
 def client_names(sources: Sequence[Passengers]) -> dict[Address, str]:
-    """Return the names in the branch whose passengers are the first of ``sources``. The last are the planned ones.
+    """Return the names in the branch whose passengers are the first of ``sources``.
 
     If a passenger uses a second client in this branch, its name is like “Ann (2)”.
     """
     bookings = (booking for source in sources for booking in source.items())
     names, uses = {}, Counter[str]()
     for address, passenger in sole_passengers(bookings).items():
-        if name := for_display(passenger or sources[-1].get(address, "")):
+        if name := for_display(passenger):
             uses[name] += 1
             is_second = uses[name] > 1 and address in sources[0]
             names[address] = f"{name} ({uses[name]})" if is_second else name

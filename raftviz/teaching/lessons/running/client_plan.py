@@ -14,7 +14,11 @@ from raftviz.teaching.lessons.running.trials import action_of
 
 
 def client_plan(lesson: Lesson) -> ClientPlan:
-    """Return the plan of a lesson. A teacher's lesson reuses clients, because it can address a booking as C1."""
+    """Return the plan of a lesson.
+
+    Unless a teacher's lesson gives each passenger a client, it reuses clients, because it can address a
+    student's booking as C1.
+    """
     if lesson.settings.options.machine != "seats":
         return ClientPlan()
     blocks = (block.statements for step in lesson.steps for block in step.all(StatementBlock))
@@ -30,4 +34,6 @@ def client_plan(lesson: Lesson) -> ClientPlan:
     possible = [(-1 - at, passenger) for at in range(len(free)) for passenger in free]
     is_own = lesson.name == UNSTORED or Path(lesson.folder).is_relative_to(lesson_path())
     is_shipped = is_own or (not free and is_shipped_copy(lesson.data))
-    return ClientPlan(sole_passengers(fixed + possible), reuses_clients=not is_shipped)
+    passengers = sole_passengers(fixed + possible)
+    names_clients = bool(fixed) and not free and all(passengers.values())
+    return ClientPlan(passengers, reuses_clients=not (is_shipped or names_clients))
