@@ -9,6 +9,7 @@ from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QFrame, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.rulebook import FigureBox
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers, shipped_summaries
 from raftviz.teaching.practice.diagnosis import suspected_rule
@@ -30,6 +31,14 @@ from raftviz.ui.home.tiles import CHECK_MARK, Tile, heading_label, note_label
 from raftviz.ui.teaching.practice.controller import PracticeController
 
 _ABOUT = "You're the server: make a decision and see what happens"
+
+_HEADINGS: dict[str, str] = {
+    FigureBox.STATE: "What a server remembers",
+    FigureBox.REQUEST_VOTE: "When a candidate asks for your vote",
+    FigureBox.APPEND_ENTRIES: "When a leader sends you entries",
+    FigureBox.SERVERS: "When you're a candidate or a leader",
+}
+"""The boxes of Figure 2, for a student who doesn't know the paper's names yet."""
 
 
 class PracticeSheets:
@@ -56,7 +65,7 @@ class PracticeSheets:
         sheet.add_section("Puzzles", [*map(self._puzzle, PUZZLES)], narrowest=225, most=4)
         self._add_suspected_rules(sheet, [*self._rules.values()])
         boxes = [self._box(box) for box in BOXES]
-        sheet.add_section("The rules in Figure 2 of the Raft paper", boxes, narrowest=380, most=2)
+        sheet.add_section("Raft's basic rules", boxes, narrowest=380, most=2)
         boxes = [self._box(box) for box in FURTHER_BOXES]
         sheet.add_section("Raft in real systems", boxes, narrowest=380, most=2)
         return sheet
@@ -96,7 +105,7 @@ class PracticeSheets:
             for standing in self._rules.values()
             if TOPICS[standing.topic].place.box == title
         )
-        heading = heading_label(title)
+        heading = heading_label(_HEADINGS.get(title, title))
         heading.setContentsMargins(10, 0, 0, 4)
         column_layout(box, heading, *map(self._row, rules), None, margins=(8, 12, 8, 8), spacing=0)
         return box
@@ -115,7 +124,9 @@ class PracticeSheets:
 
     def _rule(self, id_: str, rule: RuleStanding) -> HomeSheet:
         place, wanted = TOPICS[rule.topic].place, self._wanted
-        about = f"Figure 2 of the Raft paper: {place.box}" if place.box in BOXES else place.box
+        about = _HEADINGS.get(place.box, place.box)
+        if isinstance(place.box, FigureBox) and rule.has_finished_lesson:
+            about += f" (“{place.box.short_title}” in Figure 2 of the Raft paper)"
         sheet = HomeSheet(id_, TOPICS[rule.topic].title, about, wanted, up=(PRACTICE, "Practice"))
         start = partial(self._practice.start, rule.topic)
         _add_main_card(sheet, rule.mastery.value, _record(rule), "Practice this rule", start)

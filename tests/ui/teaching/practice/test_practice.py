@@ -8,6 +8,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.exercises.rounds import round_lesson
+from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.review_store import Review
 from raftviz.teaching.practice.schedule import Mastery
 from raftviz.teaching.puzzles.kinds import LOSE, OCCUR, WINNERS
@@ -91,6 +92,22 @@ def test_a_round_names_its_topic_and_leads_back_to_the_map(person: Person, qtbot
     assert window.lessons.run.lesson.title == "Saving before responding"
     window.findChild(LessonBar).course.click()
     assert (window.home.is_shown, window.home.page.sheet.id) == (True, "practice")
+
+
+def sheet_words(person: Person, sheet: str) -> str:
+    person.home(sheet)
+    return " ".join(label.text() for label in person.window.home.page.sheet.findChildren(QLabel))
+
+
+@pytest.mark.parametrize("sheet", ["practice", "practice/one-vote"])
+@pytest.mark.parametrize("word", ["RPC", "Figure 2", "RequestVote"])
+def test_a_beginner_meets_none_of_the_papers_names(person: Person, sheet: str, word: str) -> None:
+    assert word not in sheet_words(person, sheet)
+
+
+def test_a_rule_names_its_box_of_figure_2_after_its_lesson(person: Person) -> None:
+    person.window.lessons.progress.store.step_done("a-leader-falls", FINISHED)
+    assert "“RequestVote” in Figure 2" in sheet_words(person, "practice/one-vote")
 
 
 def test_a_mixed_sitting_does_not_name_the_rule(person: Person, qtbot: QtBot) -> None:
