@@ -178,8 +178,9 @@ def test_the_end_of_a_lesson_names_a_mistake_and_leads_back(person: Person, tmp_
     lessons.steps.next()
     panel.buttons.on.click()
     recap = panel._page.widget().findChild(RecapCard)
-    mistake = f"Mistake in “{lessons.run.lesson.steps[1].title}”"
-    assert mistake in [label.text() for label in recap.findChildren(QLabel)]
+    assert lessons.run.lesson.steps[1].title in [
+        label.text() for label in recap.findChildren(QLabel)
+    ]
     recap.findChild(QPushButton, "back-to-step").click()
     assert lessons.run.number == 1
 

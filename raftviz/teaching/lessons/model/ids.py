@@ -23,11 +23,19 @@ class LessonIds:
     questions: Mapping[str, tuple[int, int]] = attrs.field(factory=dict)
     former_steps: Mapping[str, str] = attrs.field(factory=dict)
     """The ids of steps that no longer exist, each with the id of the step to which it leads."""
+    guesses: frozenset[str] = frozenset()
+    """The ids of the questions with ``guess: yes``."""
 
     def step_index(self, step: str) -> int | None:
         """Return the index of the step to which this id or former id leads, or None."""
         step = self.former_steps.get(step, step)
         return self.steps.index(step) if step in self.steps else None
+
+    def is_rebuilt_from(self, former_order: Sequence[str]) -> bool:
+        """Return whether fewer than half of the steps of both editions have kept their ids and their order."""
+        from difflib import SequenceMatcher  # noqa: PLC0415 - only needed after an update
+
+        return SequenceMatcher(None, former_order, self.steps).ratio() < 1 / 2
 
     def steps_ahead(self, step: str, former_order: Sequence[str]) -> list[int]:
         """Return the indexes of the steps that lay ahead of a student who was at ``step`` before an update.

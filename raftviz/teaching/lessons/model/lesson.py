@@ -316,7 +316,9 @@ class Lesson:
         }
         steps = tuple(step.id for step in self.steps)
         former = {id_: step.id for step in self.steps for id_ in step.former_ids}
-        return LessonIds(self.name, self.former_names, steps, questions, former)
+        asked = (question for step in self.steps for question in step.predictions)
+        guesses = frozenset(question.id for question in asked if question.is_guess)
+        return LessonIds(self.name, self.former_names, steps, questions, former, guesses)
 
     def replacement_of(self, step: str) -> LessonStep | None:
         """Return the step that replaces the removed step with this id. A step with the same title is no replacement."""

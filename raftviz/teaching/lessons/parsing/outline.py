@@ -45,6 +45,7 @@ _FENCE = re.compile(rf" {{0,3}}(`{{3,}}+(?!.*`)|{CODE_IN_DIRECTIVE}|~{{3,}}+)(.*
 _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 """The line before and after the front matter. Some text editors replace ``---`` by a dash."""
 _LONGEST_TITLE = 200
+_QUESTION = re.compile(r"^`{3,}\{(?:predict|point)\}([^\n]*)(.*?)^```", re.MULTILINE | re.DOTALL)
 
 
 def front_matter_lines(lines: Sequence[str]) -> tuple[int, int]:
@@ -306,7 +307,7 @@ class LessonSummary:
     minutes: int
     is_challenge: bool
     ids: LessonIds
-    """The ids of the lesson and its steps. The ids of its questions are missing."""
+    """The ids of the lesson and its steps. Of its questions, only the guesses are known."""
     counts_moves: bool = False
     """See ``ChallengeRules``."""
     needs: str = ""
@@ -378,6 +379,15 @@ def _read_summary(path: Path, _changed_ns: int, _size: int) -> LessonSummary:
     return lesson_summary(path, path.read_text(encoding="utf-8"))
 
 
+def _guesses(text: str) -> Iterator[str]:
+    """Yield the id of each question with ``guess: yes``."""
+    for sentence, body in _QUESTION.findall(text) if "\nguess:" in text else ():
+        settings = dict(re.findall(r"^(guess|id): *(\S+)", body, re.MULTILINE))
+        if settings.get("guess") == "yes":
+            was = re.match(r"\nwas:(.*)", body)
+            yield settings.get("id") or id_from(was[1] if was else sentence)
+
+
 def lesson_summary(path: Path, text: str) -> LessonSummary:
     """Return the summary of the lesson with this text."""
     lines = text.splitlines()
@@ -385,7 +395,7 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
     titles = [split_title(heading) for _, heading in step_headings(lines, head.end)]
     steps = tuple(own_id or id_from(title) for title, own_id, _ in titles)
     former = {id_: step for step, (*_, ids) in zip(steps, titles, strict=True) for id_ in ids}
-    ids = LessonIds(name, head.former_names, steps, former_steps=former)
+    ids = LessonIds(name, head.former_names, steps, {}, former, frozenset(_guesses(text)))
     return LessonSummary(
         name,
         path,

@@ -3,6 +3,7 @@
 Progress changes have a meaning only for the former text. So this module replays them there, and repeats them step by
 step in the changed lesson. The carried answers and tasks are no evidence for homework on the new edition.
 If they do not fit, the student still continues at the same step, or after it if its work was done.
+A rebuilt lesson tells another story, so there the student continues at the first step that is new or unfinished.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -41,6 +42,7 @@ class LeftStep:
     """The ids of the steps that an update has inserted before this step. They count as finished,
     so a ``{fix}`` isn't among them.
     """
+    is_rebuilt: bool = False
 
 
 def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
@@ -58,8 +60,12 @@ def find_place(store: ProgressStore, text: LessonText) -> LessonPlace | None:
         lesson = attrs.evolve(text, draw=place.draw).parse()
         if is_own:  # The ids of steps do not affect the edition.
             return place._replace(step=lesson.ids.former_steps.get(place.step, place.step))
-        if former := resumed_run(_former_lesson(text, edition, place), place):
-            return _carried(former, place.way, lesson)
+        former, ids = _former_lesson(text, edition, place), lesson.ids
+        has_gap = store.first_unfinished_step(ids) < (ids.step_index(place.step) or 0)
+        if has_gap and ids.is_rebuilt_from(former.ids.steps) and not lesson.candidates:
+            return None
+        if run := resumed_run(former, place):
+            return _carried(run, place.way, lesson)
     return None
 
 
@@ -87,6 +93,9 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
             None,
             _without_fixes(lesson, lesson.ids.steps[: number or 0]),
         )
+    if lesson.ids.is_rebuilt_from(former.ids.steps) and not lesson.candidates:
+        following = store.first_unfinished_step(lesson.ids)
+        return LeftStep(number, draw, place.has_work, following, is_rebuilt=True)
     following = following_step(lesson, former.ids.steps, place.step, _finished_steps(former, place))
     passed_over = lesson.ids.steps_passed_over(place.step, former.ids.steps)
     return LeftStep(number, draw, place.has_work, following, _without_fixes(lesson, passed_over))

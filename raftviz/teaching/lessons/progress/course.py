@@ -10,6 +10,8 @@ from math import ceil
 from pathlib import Path
 from typing import NamedTuple
 
+import attrs
+
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import MAX_SIZE, decode_text, read_start
@@ -20,7 +22,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
     title_of_test,
 )
 from raftviz.teaching.lessons.model.ids import LessonIds
-from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of
 from raftviz.teaching.lessons.parsing.outline import (
     BUG_HUNTS,
     CASES,
@@ -100,7 +102,7 @@ class CourseItem(NamedTuple):
             return f"Your best: {self.result}"
         if self.is_finished:
             right, asked = self.progress.correct_answers, self.progress.answered_questions
-            return f"Finished · {right} of {asked} right on the first try" if asked else "Finished"
+            return f"Finished · {right} of {asked} right on the first try" if right else "Finished"
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
             return f"Step {self.step + 1} of {steps} · about {minutes} left"
@@ -124,12 +126,26 @@ def course_item(
 ) -> CourseItem:
     """Return a lesson with the progress of the current student. ``data`` returns the lesson's file."""
     progress = store.progress_in(ids)
+    if ids.guesses:
+        answers = store.counted_answers(ids)
+        right, asked = sum(answers.values()), len(answers)
+        progress = attrs.evolve(progress, correct_answers=right, answered_questions=asked)
     step = store.first_unfinished_step(ids) if progress.steps else 0
     if shown := store.shown_steps(ids):
         with suppress(ValueError, OSError, ScriptError):
-            left = ids.step_index(shown.get(edition_of(data())) or next(iter(shown.values())))
-            step = step if left is None else left
+            own = shown.get(edition_of(data()))
+            left = ids.step_index(own or next(iter(shown.values())))
+            if left is not None and (own or not _is_rebuilt(store, ids)):
+                step = left
     return CourseItem(name or ids.name, title, minutes, ids, progress, step)
+
+
+def _is_rebuilt(store: ProgressStore, ids: LessonIds) -> bool:
+    """Return whether a lesson has been rebuilt since the student last left it."""
+    for edition, place in store.places(store.name_of_places(ids)).items():
+        if text := place.text or archived_edition(ids.name, edition).decode():
+            return ids.is_rebuilt_from(lesson_summary(Path(ids.name), text).ids.steps)
+    return False
 
 
 def knows_timers(store: ProgressStore) -> bool:

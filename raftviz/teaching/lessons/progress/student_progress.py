@@ -282,6 +282,11 @@ class ProgressStore:
         answers = self.first_answers(lesson, self.student)
         return {answer.question: answer.is_right for answer in answers}
 
+    def counted_answers(self, lesson: LessonIds) -> dict[str, bool]:
+        """Return the ``answers`` that count in the student's own score. Guesses don't."""
+        answers = self.answers(lesson).items()
+        return {id_: is_right for id_, is_right in answers if id_ not in lesson.guesses}
+
     def _stored_steps(self, lesson: LessonIds, student: str) -> set[str]:
         """Return the ids of the finished steps, including steps that no longer exist."""
         where, of = _where(lesson, student)

@@ -185,3 +185,10 @@ def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):
     assert "no stored run" in words(student.place)
     student.choose(RAFTS)
     assert (student.lessons.run.current.is_done, student.leaders) == (True, {2})
+
+
+def test_a_bad_rule_is_no_wrong_answer_and_does_not_return_in_practice(student):
+    student.choose(VETO)
+    student.press(student.story.main)
+    store = student.lessons.progress.store
+    assert (store.answers(student.lessons.run.lesson.ids), store.reviews.all()) == ({}, [])

@@ -1,4 +1,4 @@
-"""The closing screen of a lesson: its topics, the steps in which the student answered wrongly, and practice."""
+"""The closing screen of a lesson: what the student can now do, the steps worth another look, and practice."""
 
 from collections.abc import Callable
 from functools import partial
@@ -17,6 +17,7 @@ from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.widgets.buttons import push_button, small_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
@@ -43,23 +44,31 @@ class RecapCard(StepCard):
         self, run: LessonRun, lessons: LessonController, prose: Callable[[str], QLabel]
     ) -> None:
         super().__init__("")
-        lesson, answers = run.lesson, lessons.progress.store.answers(run.lesson.ids)
+        lesson, answers = run.lesson, lessons.progress.store.counted_answers(run.lesson.ids)
         sentence, is_finished = _ending(lesson.ids, lessons.progress.store)
         ending = prose(sentence)
         ending.setProperty("verdict", "true")
         ending.setProperty("tone", "good" if is_finished else "")
         self.add(ending)
-        if lesson.goals:
-            links = (f"[{goal}](word:{goal})" for goal in lesson.goals)
-            self.add(prose(f"What you learned: {', '.join(links)}."))
+        if lesson.skill and is_finished:
+            self.add(prose(with_full_stop(f"You can now {lesson.skill}")))
         result = f"You got {sum(answers.values())} of {len(answers)} right on the first try."
         if earlier := len(answers.keys() - lesson.ids.questions.keys()):
             result += f" That includes {counted(earlier, 'question')} from an earlier version of this lesson."
-        if answers:
+        if any(answers.values()):
             self.add(prose(result))
-        for number, step in enumerate(lesson.steps):
-            if any(answers.get(question.id) is False for question in step.predictions):
-                self._add_mistake(run, number, partial(lessons.steps.go, number))
+        missed = [
+            number
+            for number, step in enumerate(lesson.steps)
+            if any(answers.get(question.id) is False for question in step.predictions)
+        ]
+        if missed:
+            self.add(prose("**Worth another look**"))
+        for number in missed:
+            self._add_step(run, number, partial(lessons.steps.go, number))
+        if lesson.goals:
+            links = [f"[{goal}](word:{goal})" for goal in lesson.goals]
+            self.add(prose(f"The glossary explains {listed(links)}."))
         if len(lesson.candidates) > 1:
             again = push_button(
                 "Find another bug", lambda: lessons.ask_to_open(str(lessons.source))
@@ -80,10 +89,10 @@ class RecapCard(StepCard):
         for item in Course(lessons.progress.store).skipped_after(name):
             self.add(prose(OPTIONAL.format(number=item.number, later=item.best_after)))
 
-    def _add_mistake(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
+    def _add_step(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
         """Name a step to repeat. Its question and answer are true only beside its own cluster."""
         title = run.lesson.steps[number].title
-        row = row_layout(None, (text_label(f"Mistake in “{title}”"), 1), spacing=8)
+        row = row_layout(None, (text_label(title), 1), spacing=8)
         self.add(row)
         back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
         row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)

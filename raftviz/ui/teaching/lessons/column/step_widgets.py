@@ -390,7 +390,7 @@ class StepWidgets:
         return cards
 
     def _result(self, run: LessonRun) -> StepCard:
-        """Return the result of a test, or the topics and the mistakes of a lesson."""
+        """Return the result of a test, or the recap of a lesson."""
         answers = self._lessons.progress.answers(run)
         if answers and (result := result_of_test(run.lesson, answers)):
             return StepCard("", self._prose(result, run))

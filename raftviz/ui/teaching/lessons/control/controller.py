@@ -54,6 +54,10 @@ STEP_BEGINS_AGAIN = (
     "This lesson has changed since you were last here, so you'll start this step over."
 )
 PLACE_IS_GONE = "This lesson has changed, so you can't continue exactly where you left off."
+LESSON_IS_REBUILT = (
+    "This lesson has been rewritten since you were last here, so you'll pick up at the first step "
+    "you haven't done. Your earlier answers still count."
+)
 UNTRIED_FIX = "You haven't tried step {number}, “{title}”, yet. You can go back to it at any time."
 LINKED_STEP_IS_GONE = (
     "That link points to a step that's no longer in the lesson. Here's the step that replaced it."
@@ -306,13 +310,15 @@ class LessonController(QObject):
         notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
         if lesson.replacement_of(step):
             notices.append(LINKED_STEP_IS_GONE)
+        if is_rebuilt := bool(left and left.is_rebuilt and left.has_work and at is None):
+            notices.append(LESSON_IS_REBUILT)
         if not self.active.resume(text, ids if at is None else [ids[at]]):
             first = self._first_step(lesson, left) if at is None else at
             self.active.start(text)
             if first:
                 self.active.is_resumed = at is None
                 self.steps.begin_at(first)
-            if left and left.has_work and at in (None, left.number):
+            if left and left.has_work and at in (None, left.number) and not is_rebuilt:
                 begins_again = first == left.number and first != left.following
                 notices.append(STEP_BEGINS_AGAIN if begins_again else PLACE_IS_GONE)
         if left and at in (None, left.number) and self.run:

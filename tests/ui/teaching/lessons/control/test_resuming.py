@@ -9,10 +9,12 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.model.evidence import ProgressChange
 from raftviz.teaching.lessons.parsing.editions import edition_of
+from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.cards.recap_card import SKIPPED
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.control.controller import (
+    LESSON_IS_REBUILT,
     LINKED_STEP_IS_GONE,
     PLACE_IS_GONE,
     STEP_BEGINS_AGAIN,
@@ -193,6 +195,32 @@ class TestChangedLesson:
         other.write_text(TEXT + "# Other {#own #removed}\n\nA text.\n", encoding="utf-8")
         lessons.resume(str(other), step)
         assert (lessons.run.number, shown_notice(lessons)) == (2, notice)
+
+
+class TestRebuiltLesson:
+    """The student's step is unchanged, but most of the steps around it are new."""
+
+    @pytest.fixture
+    def rebuilt(self, in_step_2, path) -> LessonController:
+        in_step_2.close()
+        added = "".join(f"\n# Added {number}\n\nA text.\n" for number in range(5))
+        path.write_text(HEAD + CRASH + added + PREDICTION, encoding="utf-8")
+        return in_step_2
+
+    def test_it_opens_at_the_first_new_step_and_says_why(self, rebuilt, path) -> None:
+        rebuilt.resume(str(path))
+        assert (rebuilt.run.number, shown_notice(rebuilt)) == (1, LESSON_IS_REBUILT)
+
+    def test_the_home_page_offers_the_same_step(self, rebuilt, path) -> None:
+        assert Course(rebuilt.progress.store).next_step(str(path)).step == 1
+
+    def test_the_notice_appears_once(self, rebuilt, path) -> None:
+        rebuilt.resume(str(path))
+        assert (reopen(rebuilt).number, shown_notice(rebuilt)) == (1, "")
+
+    def test_a_link_to_the_students_step_finishes_no_new_step(self, rebuilt, path) -> None:
+        rebuilt.resume(str(path), "who-will-lead")
+        assert rebuilt.progress.store.progress_in(rebuilt.run.lesson.ids).steps == {"crash-it"}
 
 
 class TestClosingScreen:
