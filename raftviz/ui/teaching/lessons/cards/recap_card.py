@@ -15,7 +15,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.base.widgets.buttons import push_button, small_button
-from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
@@ -92,7 +92,7 @@ class RecapCard(StepCard):
     def _add_step(self, run: LessonRun, number: int, go: Callable[[], object]) -> None:
         """Name a step to repeat. Its question and answer are true only beside its own cluster."""
         title = run.lesson.steps[number].title
-        row = row_layout(None, (text_label(title), 1), spacing=8)
+        row = row_layout(None, (text_label(title, scale=READING_SCALE), 1), spacing=8)
         self.add(row)
         back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
         row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)

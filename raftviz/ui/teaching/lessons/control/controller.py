@@ -310,18 +310,19 @@ class LessonController(QObject):
         notices = [as_sentence(fault)] if (fault := lesson.step_fault(step)) else []
         if lesson.replacement_of(step):
             notices.append(LINKED_STEP_IS_GONE)
-        if is_rebuilt := bool(left and left.is_rebuilt and left.has_work and at is None):
-            notices.append(LESSON_IS_REBUILT)
+        change = ""
         if not self.active.resume(text, ids if at is None else [ids[at]]):
             first = self._first_step(lesson, left) if at is None else at
             self.active.start(text)
             if first:
                 self.active.is_resumed = at is None
                 self.steps.begin_at(first)
-            if left and left.has_work and at in (None, left.number) and not is_rebuilt:
-                begins_again = first == left.number and first != left.following
-                notices.append(STEP_BEGINS_AGAIN if begins_again else PLACE_IS_GONE)
+            begins_again = left and first == left.number and first != left.following
+            change = STEP_BEGINS_AGAIN if begins_again else PLACE_IS_GONE
         if left and at in (None, left.number) and self.run:
+            change = LESSON_IS_REBUILT if left.is_rebuilt and at is None else change
+            if change and left.has_work:
+                notices.append(change)
             for passed in left.passed_over:
                 if passed in ids[: self.run.number]:
                     self.progress.store.step_done(lesson.name, passed)
