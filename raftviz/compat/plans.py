@@ -2,6 +2,7 @@
 
 The slide can name an edition, as in ``{stops} edition 4``. ``{stops} current`` means one from the sixth to the fourteenth.
 With neither, numbered stops belong to the second edition and named stops to the fifth. Homework gets the first.
+``{stops} installed`` means the installed lesson, as long as it has the steps that the slide names.
 """
 
 import re
@@ -42,21 +43,23 @@ def resolve_link(
         in_last = archives.archived_text(archives.editions_since(1)[0], name)
         fields["was_shipped"] = bool(in_last or (first and first[0] == name))
     with suppress(ScriptError):  # The slide reports broken stops when it's shown.
-        if not has_copy and INSTALLED not in heading.split():
+        if not has_copy:
             fields["lesson_versions"] = _versions(name, step, heading, read_choices(stops).names)
     return fields
 
 
 def _versions(name: str, step: str, heading: str, stops: Collection[str]) -> tuple[str, ...]:
     """Return the value of ``Slide.lesson_versions``."""
-    if stops and _CURRENT not in heading.split():
+    is_installed = INSTALLED in heading.split()
+    if stops and not is_installed and _CURRENT not in heading.split():
         return (_text_of_stops(name, step, heading, stops),)
     if weekly_bug.day_of_week(name):
         return ("",)
-    if stops:
+    if stops and not is_installed:
         editions = archives.editions_since(6, archives.LAST_WITHOUT_COPIES)
         return *dict.fromkeys(text for text, _ in _with_step(name, step, editions)), ""
-    return _text_of_replaced_step(name, step), ""
+    steps = [step] if step or not stops else sorted({stop.partition(" ")[0] for stop in stops})
+    return *dict.fromkeys(filter(None, (_text_of_replaced_step(name, id_) for id_ in steps))), ""
 
 
 def _with_step(name: str, step: str, editions: Iterable[str]) -> Iterator[tuple[str, LessonIds]]:
