@@ -6,10 +6,15 @@ from pathlib import Path
 import pytest
 
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
-from raftviz.ui.teaching.lessons.cards.fix_cards import LET_RAFTVIZ_ATTACK, TRY_ANOTHER
+from raftviz.ui.teaching.lessons.control.fix_stories import (
+    LET_RAFTVIZ_ATTACK,
+    SKIP_ATTACKS,
+    TRY_ANOTHER,
+    TRY_OTHERS,
+)
 from tests.browsers.browser import BROWSERS, LAPTOP
 from tests.browsers.homework_tablet import Tablet
-from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, RAFTS
+from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, RAFTS, VETO
 from tests.teaching.lessons.sample_lessons import lesson
 from tests.ui.teaching.export.homework_pages import OWN_LESSON, write_homework
 from tests.ui.teaching.export.pages import write_page
@@ -88,9 +93,23 @@ def test_a_wrong_rule_fails_in_another_cluster_and_is_then_marked(reader: Tablet
 
 
 def test_the_text_names_rafts_rule_once_it_has_held(reader: Tablet) -> None:
-    reader.tap(".rules button", FIX.rafts_option.text)
+    try_rule(reader, RAFTS)
+    for _ in range(6):  # Begin each of raftviz's three attacks, and skip to its end.
+        reader.tap(".fix .lead")
+    assert "attack 3 of 3" in reader.text(".fix")
     assert NAMING not in reader.text("main")
     reader.tap(".fix .lead")
+    assert NAMING in reader.text("main")
+
+
+def test_another_rule_can_be_tried_after_rafts_has_held(reader: Tablet) -> None:
+    try_rule(reader, RAFTS)
+    reader.tap(".fix .lead", LET_RAFTVIZ_ATTACK)
+    reader.tap(".fix button", SKIP_ATTACKS)
+    reader.tap(".fix summary", TRY_OTHERS)
+    try_rule(reader, VETO)
+    reader.tap(".fix .lead", TRY_ANOTHER)
+    assert len(reader.texts(".rules .broken")) == 1
     assert NAMING in reader.text("main")
 
 

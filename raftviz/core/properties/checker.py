@@ -107,8 +107,17 @@ class Checker:
         other._detach(branch, names_causes=names_causes)  # noqa: SLF001 - an object of this class
         return other
 
-    def _detach(self, branch: Branch, *, names_causes: bool) -> None:
+    def without_violations(self) -> "Checker":
+        """Return a checker with the same facts, which lists none of the violations so far."""
+        other = copy.copy(self)
+        other._forget_violations()  # noqa: SLF001 - an object of this class
+        return other
+
+    def _forget_violations(self) -> None:
         self.violations, self._by_branch, self._events, self._sorted = [], {}, {}, 0
+
+    def _detach(self, branch: Branch, *, names_causes: bool) -> None:
+        self._forget_violations()
         self._blame = _new_blame(self.history) if names_causes else None
         self._facts_by_branch = dict(self._facts_by_branch)
         self._facts = self._facts_of(branch, branch.fork)

@@ -21,7 +21,7 @@ from raftviz.raft.extensions.reasons import ANSWER_READS, APPEND_CONFIGURATION, 
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import COUNT_VOTE, HOLD_COMMIT, LEADER_COMMITS, WIN_ELECTION, Explanation
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
+from raftviz.raft.server import Candidate, Leader, Persistent, PreCandidate, Server
 
 _NEEDED_FOR_COPIES = frozenset({"log", "match_index", "commit_index", "current_term"})
 """The fields without which a recording does not show what a leader has counted."""
@@ -56,6 +56,18 @@ def known_variants(moment: Moment) -> Callable[[int], tuple[str, ...]]:
 def known_cluster(moment: Moment, server: int) -> Cluster:
     """Return the first members, with the ``known_variants`` of a server."""
     return with_rules(moment.history.cluster, known_variants(moment)(server), {})
+
+
+def saved_part(moment: Moment, server: int, written: Persistent) -> Persistent:
+    """Return the part of a write that survives a crash, unless this would reveal a hidden bug.
+
+    Students who try out a rule have chosen it themselves.
+    """
+    variants = (
+        moment.network.variants_of if moment.secrecy.hides_reasoning else known_variants(moment)
+    )
+    cluster = with_rules(moment.history.cluster, variants(server), {})
+    return cluster.rules.recovered(written) or written
 
 
 def counts_at(moment: Moment, host: Host) -> dict[Counted, QuorumCount]:

@@ -149,12 +149,12 @@ class WindowStudent:
                 fixes.choose(at)
             if fixes.fault:
                 raise ScriptError(fixes.fault, option.line)
-            for story in ("replay", "counterattack"):
-                if player := fixes.player:
-                    player.go_to_harm()
-                    yield f"rule-{at + 1}-{story}"
-                if fixes.player:
-                    fixes.go_on()
+            while player := fixes.player:
+                player.go_to_harm()
+                number = fixes.story_number
+                counter = f"attack-{number}" if option.is_rafts else "counterattack"
+                yield f"rule-{at + 1}-{counter if number else 'replay'}"
+                fixes.go_on()
 
     # Do tasks
 

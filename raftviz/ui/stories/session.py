@@ -75,6 +75,8 @@ class ContinuationSession(Session):
         """The properties whose violations the stage shows. Lesser ones on the way would cover the story."""
         self.turning_stop = 0
         """The number of a stop at which playback waits for the user, or 0."""
+        self.pace = 1.0
+        """How many times faster than usual the scenes play."""
         self.spoilers.of_story = lambda: secrecy
         self.spoilers.staged = lambda: WATCHED_STORY
         self._frames = [_Frame(at_s, start.count, start.time_us) for at_s in (0, _LEAD_S)]
@@ -209,7 +211,7 @@ class ContinuationSession(Session):
             self.rewind()
         if self.turning_stop and self._wall_s < self._begins_s[self.turning_stop]:
             self._stop_s = min(self._stop_s, self._begins_s[self.turning_stop])
-        self._go(min(self._wall_s + min(wall_s, LONGEST_TICK_S), self._stop_s))
+        self._go(min(self._wall_s + min(wall_s, LONGEST_TICK_S) * self.pace, self._stop_s))
         if self._wall_s >= self._stop_s:
             self.finish(self._begins_s.index(self._stop_s) - 1)
             self.playback.playing, self._played = False, self.cursor

@@ -13,6 +13,9 @@ from raftviz.teaching.lessons.running.attacks import attack_for
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants, is_bug_hunt
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome, try_rule
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.ui.stage.model.cards.storage import disk_shelf
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.teaching.lessons.control.fix_stories import trial_stories
 from raftviz.ui.teaching.student_decisions.missing_rule import change_of
 from tests.course import shipped_lessons
 from tests.teaching.lessons.sample_fixes import (
@@ -86,6 +89,96 @@ def test_only_the_students_moves_are_an_own_attack():
 def test_raftviz_attacks_from_the_start_of_another_cluster():
     counter = trial(at_fix(), FOREVER).counter
     assert (counter.stops[0].count, len(counter.end.servers)) == (0, 3)
+
+
+def at_step_with_fix(body: str):
+    run = start_lesson(body, HEAD)
+    run.go(next(at for at, step in enumerate(run.lesson.steps) if step.fix))
+    return run
+
+
+def stories(body: str, option: int):
+    run = at_step_with_fix(body)
+    played = trial_stories(trial(run, option), attack_for(run, run.current.step.fix), run.session)
+    for story in played:
+        story.run.finish(-1)
+    return played
+
+
+def test_rafts_rule_survives_the_attack_on_each_wrong_rule():
+    survived = trial(at_fix(), RAFTS).survived
+    assert [(played.ending, played.violations) for _, played in survived] == [
+        ("This time S2 keeps its vote for S1.", []),
+        ("This time S1 refuses.", []),
+        ("This time S3 votes for S2.", []),
+    ]
+
+
+def test_an_author_can_say_how_an_attack_fails_under_rafts_rule():
+    body = BODY.replace("`believes: unheard`", "`believes: unheard` `failed: S3 loses.`")
+    assert stories(body, RAFTS)[1].cause == "S3 loses."
+
+
+def test_rafts_rule_holds_without_an_idea_that_ends_the_same_way():
+    body = BODY.replace("check: violated(election_safety)", "check: any_leader")
+    assert len(stories(body, RAFTS)) == 3
+
+
+@pytest.mark.parametrize(("servers", "label"), [(5, "you"), (3, "")])
+def test_labels_stay_in_replays_and_in_ideas_with_the_lessons_cast(servers, label):
+    body = BODY.replace("Choose a rule.", "```{labels}\nS2: you\n```")
+    if servers == 5:
+        body = body.replace("cluster 3", "cluster 5").replace("with S2\n", "with S2 S4\n")
+        body = body.replace("copy S1 -> S2\n", "copy S1 -> S2 S4\n")
+    labels = [story.run.moment.staging.label_of(2) for story in stories(body, RAFTS)]
+    assert labels == ["you", label, "", ""]
+
+
+FORGETFUL = """
+# Attack
+```{do}
+elect S1 with S2 S3
+variant-on vote_reset_in_term
+copy S1 -> S3
+request "book Bob" to S1
+copy S1 -> S2
+```
+```{until} Elect a second leader.
+violated(election_safety)
+```
+```{solution}
+crash S2
+restart S2
+elect S5 with S3 S4
+```
+# Fix it
+```{watch}
+show: disks, memory
+```
+```{fix} What should a server save?
+failed: Bob keeps his seat.
+- [ ] No term `rule: term_never_saved` `because: It repeats a term.`
+- [ ] No vote `rule: vote_never_saved` `because: It votes twice.`
+- [x] Everything
+```
+"""
+
+
+@pytest.mark.parametrize(
+    ("option", "values"),
+    [(0, ("term 0", "voted for S1")), (1, ("term 1", "no vote")), (2, ("term 1", "voted for S1"))],
+)
+def test_a_disk_shows_only_what_the_tried_rule_saves(option, values):
+    run = stories(FORGETFUL, option)[0].run
+    run.rewind()
+    state = stage_state(run.moment)
+    assert disk_shelf(state, state.cluster.hosts[1]).values == values
+
+
+def test_a_failed_attack_shows_no_violation():
+    assert trial(at_step_with_fix(FORGETFUL), 0).replay.violations
+    replay = stories(FORGETFUL, 0)[0]
+    assert (replay.tone, replay.run.staged_violations) == ("good", [])
 
 
 def test_a_trial_leaves_the_lessons_run_alone():

@@ -1,16 +1,13 @@
-"""Check that each wrong rule of a ``{fix}`` is refuted, and that Raft's rule stops the attack."""
+"""Check that each wrong rule of a ``{fix}`` is refuted, and that Raft's rule stops every attack."""
 
 from collections.abc import Iterator
-
-import attrs
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.authoring.lesson_fault import LessonFault
 from raftviz.teaching.lessons.model.fixes import RuleOption
-from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.running.attacks import Attack, solution_attack
-from raftviz.teaching.lessons.running.rule_trials import refuting_run, replay_attack, run_of_idea
+from raftviz.teaching.lessons.running.rule_trials import refutation_with_raft, replay_attack
 
 
 def check_fix(lesson: Lesson, step: LessonStep) -> Iterator[LessonFault]:
@@ -27,7 +24,7 @@ def check_fix(lesson: Lesson, step: LessonStep) -> Iterator[LessonFault]:
 
 def _check_option(option: RuleOption, attack: Attack) -> None:
     if not option.is_rafts:
-        refuting_run(option)
+        refutation_with_raft(option)
     elif replay_attack(attack, option).ending:
         title = attack.run.lesson.steps[attack.number].title
         message = (
@@ -35,18 +32,3 @@ def _check_option(option: RuleOption, attack: Attack) -> None:
             "that needs the bug, or name another step with “attack: ID”"
         )
         raise ScriptError(message, option.line, 1)
-    if option.idea and _fails_with_raft(option.idea):
-        message = (
-            f"this idea ends the same way under Raft's rules, so it doesn't refute “{option.text}”; check "
-            "for something that only this rule causes"
-        )
-        raise ScriptError(message, option.idea.line, 1)
-
-
-def _fails_with_raft(idea: WrongIdea) -> bool:
-    assert idea.settings is not None  # the parser of ``{fix}`` has set them
-    try:
-        run_of_idea(attrs.evolve(idea, settings=attrs.evolve(idea.settings, variants=())))
-    except ScriptError:
-        return False
-    return True

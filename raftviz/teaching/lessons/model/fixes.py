@@ -18,6 +18,8 @@ class RuleOption:
     """Why a wrong rule fails."""
     idea: WrongIdea | None = None
     """The author's run in which a wrong rule fails. It replaces the story of a stored verdict."""
+    failed: str = ""
+    """What is true when the run that beats this rule has failed under Raft's. If empty, raftviz says it."""
 
     @property
     def is_rafts(self) -> bool:

@@ -28,7 +28,7 @@ from raftviz.teaching.lessons.parsing.question_lines import OPTION_START, joined
 MOST_RULES = 5
 
 _SETTINGS = ("attack", "failed")
-_OPTION_SETTINGS = ("rule", "because", "believes")
+_OPTION_SETTINGS = ("rule", "because", "believes", "failed")
 _OPTION = re.compile(r"-\s*(?:\[\s?(?P<mark>[xX]?)\s?\])?(?P<rest>.*)")
 _OPTION_SETTING = re.compile(r"`(\w+)[:：]([^`]*)`")
 _WITHOUT_COLON = re.compile(rf"`({'|'.join(_OPTION_SETTINGS)})\s")
@@ -101,7 +101,8 @@ def _option(
             message = f"there's no “{{idea}} {name}” above this “{{fix}}”"
             raise directive.error(message + did_you_mean(name, ideas), at)
         idea = _in_new_cluster(ideas[name], cluster, changes)
-    return RuleOption(text, directive.line_at(at), changes, unescaped(because), idea)
+    failed = unescaped(" ".join(values["failed"]))
+    return RuleOption(text, directive.line_at(at), changes, unescaped(because), idea, failed)
 
 
 def _settings_of(directive: Directive, at: int, rule: str) -> dict[str, list[str]]:

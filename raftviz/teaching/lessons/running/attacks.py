@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.scenario.condition_parser import Condition
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.staging import ServerLabels
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.model.fixes import Fix
@@ -24,6 +25,8 @@ class Attack:
     end: Moment
     goal: Condition
     is_own: bool
+    labels: ServerLabels = ()
+    """The labels of the step with the ``{fix}``."""
 
     @property
     def violations(self) -> list[Violation]:
@@ -36,23 +39,24 @@ def attack_for(run: LessonRun, fix: Fix) -> Attack:
     """Return the student's own attack, or the solution's if there's none. Raises ScriptError."""
     solved = solution_attack(run.lesson, fix)
     own = attack_in(run, solved.number)
-    return own if own and own.is_own else solved
+    return attrs.evolve(own, labels=solved.labels) if own and own.is_own else solved
 
 
 def solution_attack(lesson: Lesson, fix: Fix) -> Attack:
     """Return the attack of the lesson's solution, in a run of its own. Raises ScriptError if there's none."""
     run = LessonRun(lesson, solved=iter(()))
+    fixing = next(at for at, step in enumerate(lesson.steps) if step.fix is fix)
     if fix.attack:
         named = lesson.ids.steps.index(fix.attack)
         candidates = range(named, named + 1)
     else:
-        candidates = range(next(at for at, step in enumerate(lesson.steps) if step.fix is fix))
+        candidates = range(fixing)
     run.go(candidates.stop)
     # The bug's title would state the rule.
     run.session.history.hidden_variants = frozenset(VARIANTS)
     for number in reversed(candidates):
         if attack := attack_in(run, number):
-            return attack
+            return attrs.evolve(attack, labels=lesson.steps[fixing].labels)
     steps = f"the step “{fix.attack}” isn't" if fix.attack else "no earlier step is"
     message = f"“{{fix}}” has no attack to replay: {steps} won under a bug; add “variant-on” before its task"
     raise ScriptError(message, fix.line, 1)

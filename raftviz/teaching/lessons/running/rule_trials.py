@@ -3,29 +3,38 @@
 Nothing is searched. raftviz's attack is the story of a stored verdict, or the author's ``{idea}``.
 """
 
+from collections.abc import Iterator
+from contextlib import suppress
 from enum import Enum, auto
 
 import attrs
 
+from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.explain.harms.visible_harm import visible_harm
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.state_cursor import StateCursor
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.staging import ServerLabels
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.sentences import Text, capitalized
+from raftviz.raft.state_machine import passenger_of
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.text_rules import for_display
+from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.model.ideas import WrongIdea
-from raftviz.teaching.lessons.running.against_raft import repeat_with_raft
+from raftviz.teaching.lessons.running.against_raft import RaftRepetition, repeat_with_raft
 from raftviz.teaching.lessons.running.attacks import Attack, attack_for
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wrong_ideas import play_idea
+from raftviz.tools.search.verdict.raft_difference import raft_difference
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import open_story
 
 GOAL_REACHED = "The same moves still reach the goal."
+NO_HARM = "nothing breaks"
 
 
 class RuleOutcome(Enum):
@@ -50,12 +59,19 @@ class PlayedAttack:
     texts: tuple[Text, ...]
     ending: str
     """One sentence about how the run ends."""
+    labels: ServerLabels = ()
 
     @property
     def end(self) -> Moment:
         """The moment after the last move."""
         last = self.stops[-1]
         return Moment(self.checker.history, last.branch, last.count, int(last.time_us))
+
+    @property
+    def scene(self) -> StateCursor:
+        """The end, for conditions."""
+        end = self.end
+        return StateCursor(end.history, end.branch, end.count, self.stops[0].count, self.checker)
 
     @property
     def violations(self) -> list[Violation]:
@@ -71,6 +87,8 @@ class RuleTrial:
     outcome: RuleOutcome
     replay: PlayedAttack
     counter: PlayedAttack | None = None
+    survived: tuple[tuple[RuleOption, PlayedAttack], ...] = ()
+    """For Raft's rule: the wrong rules, each with the attack that beats it and fails here."""
 
 
 class FixTrials:
@@ -99,38 +117,81 @@ def try_rule(fix: Fix, option: RuleOption, attack: Attack) -> RuleTrial:
         return RuleTrial(option, RuleOutcome.HARM, replay)
     replay = attrs.evolve(replay, ending=fix.failed)
     if option.is_rafts:
-        return RuleTrial(option, RuleOutcome.HOLDS, replay)
-    counter = refuting_run(option)
+        return RuleTrial(option, RuleOutcome.HOLDS, replay, survived=(*_survived(fix, attack),))
+    counter = attrs.evolve(refuting_run(option), labels=_labels(option, attack))
     outcome = RuleOutcome.COUNTERED if counter.violations else RuleOutcome.STUCK
     return RuleTrial(option, outcome, replay, counter)
 
 
 def replay_attack(attack: Attack, option: RuleOption) -> PlayedAttack:
     """Repeat an attack under a rule. The ending tells the harm, and is empty if the attack fails."""
-    repetition = repeat_with_raft(attack.end, attack.prepared, option.changes)
+    run = _played(repeat_with_raft(attack.end, attack.prepared, option.changes))
+    return attrs.evolve(run, ending=_harm(run, attack), labels=attack.labels)
+
+
+def _played(repetition: RaftRepetition) -> PlayedAttack:
     moves = repetition.moves
     moments = moves[0].before.raft, *(move.after.raft for move in moves)
     stops = tuple(Cursor(moment.branch, moment.count, moment.time_us) for moment in moments)
-    run = PlayedAttack(repetition.checker, stops, tuple(move.text for move in moves), "")
-    return attrs.evolve(run, ending=_harm(run, attack))
+    return PlayedAttack(repetition.checker, stops, tuple(move.text for move in moves), "")
+
+
+def _labels(option: RuleOption, attack: Attack) -> ServerLabels:
+    """Return the labels for raftviz's attack. Only an author's idea in a cluster of the same size has the lesson's cast."""
+    settings = option.idea and option.idea.settings
+    return attack.labels if settings and settings.servers == attack.run.lesson.servers else ()
+
+
+def _survived(fix: Fix, attack: Attack) -> Iterator[tuple[RuleOption, PlayedAttack]]:
+    """Yield each of raftviz's attacks once. Omit the faulty ones, which ``lessons check`` reports."""
+    wrong = (option for option in fix.options if not option.is_rafts)
+    for option in {it.idea.line if it.idea else it.changes: it for it in wrong}.values():
+        with suppress(ScriptError):
+            yield option, attrs.evolve(refutation_with_raft(option), labels=_labels(option, attack))
+
+
+def refutation_with_raft(option: RuleOption) -> PlayedAttack:
+    """Repeat the run that beats a wrong rule under Raft's rule. Raises ScriptError unless it fails there.
+
+    The ending tells the first visible difference, because the run's own sentences describe the wrong rule.
+    """
+    refuting, idea = refuting_run(option), option.idea
+    repetition = repeat_with_raft(refuting.end, refuting.stops[0].count)
+    run, turn = _played(repetition), repetition.turning_move
+    if run.violations or (idea and idea.check.holds(run.scene)):
+        message = (
+            f"this idea ends the same way under Raft's rules, so it doesn't refute “{option.text}”; check "
+            "for something that only this rule causes"
+        )
+        raise ScriptError(message, (idea or option).line, 1)
+    found = turn and raft_difference(
+        turn.before.changed.state, turn.after.changed.state, turn.after.raft
+    )
+    clauses = [found.in_raft if found else NO_HARM]
+    if served := sorted(_served(run) - _served(refuting)):
+        clauses.append(f"{listed(served)} {'get tickets' if served[1:] else 'gets a ticket'}")
+    return attrs.evolve(run, ending=option.failed or f"This time {', and '.join(clauses)}.")
+
+
+def _served(run: PlayedAttack) -> set[str]:
+    passengers = (passenger_of(receipt.command.text) for receipt in receipts_at(run.end))
+    return {for_display(passenger) for passenger in passengers if passenger}
 
 
 def _harm(run: PlayedAttack, attack: Attack) -> str:
-    end = run.end
-    if harm := visible_harm(end, run.violations):
+    if harm := visible_harm(run.end, run.violations):
         return f"{capitalized(harm.clause)}."
     if attack.violations and not run.violations:
         # Some goals are harmless under a good rule, such as overwriting an uncommitted entry.
         return ""
     # Some goals need no visible harm, for example a leader that's missing a committed entry.
-    scene = StateCursor(end.history, end.branch, end.count, run.stops[0].count, run.checker)
-    return GOAL_REACHED if attack.goal.holds(scene) else ""
+    return GOAL_REACHED if attack.goal.holds(run.scene) else ""
 
 
 def refuting_run(option: RuleOption) -> PlayedAttack:
     """Return the whole run in which a wrong rule does harm or gets stuck. Raises ScriptError if there's none."""
     if option.idea:
-        return run_of_idea(option.idea)
+        return _run_of_idea(option.idea)
     verdict = stored_verdict(option.changes)
     if verdict is None or (story := verdict.basic.story) is None:
         message = (
@@ -146,7 +207,7 @@ def refuting_run(option: RuleOption) -> PlayedAttack:
     return PlayedAttack(session.checker, stops, texts, str(capitalized(verdict.basic.ending)))
 
 
-def run_of_idea(idea: WrongIdea) -> PlayedAttack:
+def _run_of_idea(idea: WrongIdea) -> PlayedAttack:
     """Play an idea that has a cluster of its own. Raises ScriptError if it doesn't reach its ending."""
     assert idea.settings is not None  # the parser of ``{fix}`` has set them
     checker = Checker(new_history(idea.settings))

@@ -45,7 +45,9 @@ def with_recovery(played: PlayedAttack) -> PlayedAttack:
     branch = run.world.branch
     stops = (*(attrs.evolve(stop, branch=branch) for stop in played.stops), *run.stops[1:])
     texts = *played.texts, *run.texts
-    return PlayedAttack(run.checker, stops, texts, f"{played.ending} Later, {result}.")
+    return PlayedAttack(
+        run.checker, stops, texts, f"{played.ending} Later, {result}.", played.labels
+    )
 
 
 def _served(run: Recovery) -> list[str]:

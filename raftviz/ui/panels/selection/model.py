@@ -29,7 +29,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host, Status, shown_log
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.members import cluster_at, members_known_to, role_in_cluster
-from raftviz.core.sim.moment_counts import hides_rules, known_cluster
+from raftviz.core.sim.moment_counts import hides_rules, known_cluster, saved_part
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.core.sim.server_fields import CLIENT_FIELDS, SERVER_FIELDS
 from raftviz.core.sim.units import NEVER, in_ms
@@ -491,7 +491,7 @@ def _server_rows(host: Host, moment: Moment) -> Iterator[SelectionRow]:
         title = "next heartbeat in" if isinstance(role, Leader) else "election timeout in"
         left = f"{in_ms(max(0, host.timer_us - moment.time_us)):.1f} ms"
         yield _row(host, "timer", left, title)
-    yield _row(host, "durable", _disk_words(host), "on disk")
+    yield _row(host, "durable", _disk_words(moment, host), "on disk")
     for field in SERVER_FIELDS.values():
         if field.shown and (value := field.value_in(host)):
             yield field_row(host, field, value_words(field.name, value, moment.naming))
@@ -594,8 +594,8 @@ def _task_rows(leader: int, tasks: LeaderTasks, moment: Moment) -> Iterator[Sele
         yield SelectionRow("lease", left)
 
 
-def _disk_words(host: Host) -> Text:
-    disk, server = host.disk.durable, host.server
+def _disk_words(moment: Moment, host: Host) -> Text:
+    disk, server = saved_part(moment, host.id, host.disk.durable), host.server
     missing: list[Text] = []
     if disk.current_term != server.current_term:
         missing.append(say("the <term>"))

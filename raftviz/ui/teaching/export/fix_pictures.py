@@ -7,9 +7,11 @@ from raftviz.teaching.lessons.running.rule_trials import try_rule
 from raftviz.teaching.lessons.sharing.part_pictures import resting_picture
 from raftviz.ui.teaching.export.stage_pictures import StagePictures
 from raftviz.ui.teaching.export.story_pictures import Preparing, playback_pictures
-from raftviz.ui.teaching.lessons.cards.fix_cards import LET_RAFTVIZ_ATTACK, TRY_ANOTHER
 from raftviz.ui.teaching.lessons.control.fix_stories import (
+    SKIP_ATTACKS,
+    TRY_OTHERS,
     attack_at_end,
+    go_on_text,
     run_at_end,
     shown_replay,
     trial_stories,
@@ -22,10 +24,10 @@ def prepared_fix(pictures: StagePictures, home: Session, fix: Fix, attack: Attac
     rules = []
     for option in fix.options:
         trial, stories = try_rule(fix, option, attack), []
-        for story in trial_stories(trial, attack, home):
+        for number, story in enumerate(trial_stories(trial, attack, home)):
             playback = yield from playback_pictures(pictures, story)
             ending = {"outcome": story.outcome, "cause": story.cause, "tone": story.tone}
-            stories.append({"playback": playback, **ending})
+            stories.append({"playback": playback, "goOn": go_on_text(trial, number), **ending})
         verdict = verdict_of(trial.outcome, attack)
         rules.append({"text": option.text, "stories": stories, "verdict": verdict})
     held = run_at_end(shown_replay(try_rule(fix, fix.rafts_option, attack)), home)
@@ -35,5 +37,5 @@ def prepared_fix(pictures: StagePictures, home: Session, fix: Fix, attack: Attac
         "held": pictures.stage(resting_picture(held)),
         "rules": rules,
         "rafts": fix.options.index(fix.rafts_option),
-        "words": {"counter": LET_RAFTVIZ_ATTACK, "again": TRY_ANOTHER},
+        "words": {"skip": SKIP_ATTACKS, "others": TRY_OTHERS},
     }

@@ -97,7 +97,8 @@ def rule_stories(run: LessonRun, fix: Fix, option: RuleOption) -> list[SideStory
     """Return the stories of a rule. Each ends on its last picture, with its outcome. Raises ScriptError."""
     attack, stories = solution_attack(run.lesson, fix), []
     trial = try_rule(fix, option, attack)
-    for story in trial_stories(trial, attack, run.session):
+    # The teacher can play each wrong rule, so Raft's only meets the lesson's attack.
+    for story in trial_stories(attrs.evolve(trial, survived=()), attack, run.session):
         story.run.spoilers.is_slide, story.run.turning_stop = True, 0
         cause = verdict_of(trial.outcome, attack) if option.is_rafts else story.cause
         stories.append(attrs.evolve(story, outcome=f"{story.outcome} {cause}", endings=None))

@@ -1,22 +1,36 @@
 """The step of a ``{fix}`` in the window."""
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome
-from raftviz.ui.teaching.lessons.cards.fix_cards import (
+from raftviz.ui.teaching.lessons.cards.fix_cards import FixCard, HeldCard, TrialCard
+from raftviz.ui.teaching.lessons.column.step_widgets import RETURNED
+from raftviz.ui.teaching.lessons.control.fix_stories import (
     LET_RAFTVIZ_ATTACK,
+    OWN_ATTACK,
+    SKIP_ATTACKS,
+    SOLUTIONS_ATTACK,
     TRY_ANOTHER,
-    FixCard,
-    TrialCard,
+    verdict_of,
 )
-from raftviz.ui.teaching.lessons.control.fix_stories import OWN_ATTACK, SOLUTIONS_ATTACK, verdict_of
 from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
-from tests.teaching.lessons.sample_fixes import BODY, FIX_STEP, FOREVER, HEAD, OTHERS, RAFTS, VETO
+from tests.teaching.lessons.sample_fixes import (
+    ATTACK,
+    BODY,
+    FIX,
+    FIX_STEP,
+    FOREVER,
+    HEAD,
+    LATER,
+    OTHERS,
+    RAFTS,
+    VETO,
+)
 from tests.teaching.lessons.sample_lessons import lesson_file
 from tests.ui.teaching.lessons.lesson_panel import click, panel, play, reopen, words
 from tests.ui.user import Person
@@ -65,6 +79,10 @@ class Fixer:
 
     def choose(self, option: int) -> None:
         self.press(self.rules.buttons[option])
+
+    def keep_rafts_rule(self) -> None:
+        self.choose(RAFTS)
+        self.person.press("Esc")
 
 
 @pytest.fixture
@@ -135,12 +153,51 @@ def test_escape_returns_to_the_attack_and_marks_no_unrefuted_rule(student):
 
 def test_the_lesson_names_the_rule_only_after_it_has_held(student):
     assert NAMING not in words(student.place)
-    click(student.rules.buttons[RAFTS])
+    student.choose(RAFTS)
+    for number in (1, 2, 3):
+        student.press(student.story.main)
+        assert f"attack {number} of 3" in student.story.premise.text()
     assert not student.lessons.run.current.is_done
-    play(student.person)
-    QApplication.processEvents()
+    student.press(student.story.main)
     assert NAMING in words(student.place)
     assert student.place.buttons.on.isEnabled()
+
+
+def test_skipping_raftvizs_attacks_finishes_the_step(student):
+    student.choose(RAFTS)
+    click(student.story.main)
+    buttons = student.place.findChildren(QAbstractButton)
+    student.press(next(it for it in buttons if it.isVisible() and it.text() == SKIP_ATTACKS))
+    assert NAMING in words(student.place)
+
+
+def test_leaving_before_the_attack_has_failed_does_not_finish_the_step(student):
+    click(student.rules.buttons[RAFTS])
+    student.person.press("Esc")
+    assert not student.lessons.run.current.is_done
+
+
+def test_another_rule_can_be_tried_in_a_finished_step(student):
+    student.keep_rafts_rule()
+    click(next(card for card in student.place.findChildren(HeldCard) if card.isVisible()).link)
+    student.choose(VETO)
+    assert student.leaders == {1, 4}
+    student.press(student.story.main)
+    assert (student.lessons.run.current.is_done, [*student.rules.marks]) == (True, [VETO])
+
+
+def test_the_story_continues_on_a_new_branch_without_red_marks(shared_window, tmp_path):
+    person = shared_window.open(Session.of_settings(Settings()))
+    branch = '```{do}\nbranch "fixed" from "start"\nelect S1 with S2 S3\n```\n'
+    body = ATTACK[: ATTACK.index("# Vote")] + FIX + LATER.replace("S1 still leads.\n", branch)
+    student = Fixer(person, lesson_file(tmp_path, body, HEAD))
+    student.attack("elect S4 with S3 S5")
+    student.lessons.steps.next()
+    student.keep_rafts_rule()
+    student.press(student.place.buttons.on)
+    state = person.window.stage._state
+    assert not any([state.harm, state.violations, state.backdrop.bug_words])
+    assert RETURNED not in words(student.place)
 
 
 def test_show_me_plays_rafts_rule_until_it_has_elected_another_leader(student):
@@ -150,7 +207,7 @@ def test_show_me_plays_rafts_rule_until_it_has_elected_another_leader(student):
 
 def test_the_next_step_continues_the_lessons_own_cluster(student):
     before = student.lessons.run.session.moment.state.hosts
-    student.choose(RAFTS)
+    student.keep_rafts_rule()
     student.press(student.place.buttons.on)
     assert student.person.session is student.lessons.run.session
     assert student.person.state.hosts == before
@@ -183,7 +240,7 @@ def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):
     student.go_to_fix()
     student.choose(FOREVER)
     assert "no stored run" in words(student.place)
-    student.choose(RAFTS)
+    student.keep_rafts_rule()
     assert (student.lessons.run.current.is_done, student.leaders) == (True, {2})
 
 

@@ -11,6 +11,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.members import has_lease
+from raftviz.core.sim.moment_counts import saved_part
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.model.cards.notes import Lines, wordings
 from raftviz.ui.stage.model.cards.used_lists import used_list
@@ -51,7 +52,7 @@ def _stored_vote(state: StageState, host: Host) -> str:
     is_wanted = details >= _DISK_DETAILS and "memory" not in details
     if not is_wanted or "durable" in host.unknown:
         return ""
-    stored, server = host.disk.durable, host.server
+    stored, server = saved_part(state.moment, host.id, host.disk.durable), host.server
     if stored.current_term == server.current_term and stored.voted_for == server.voted_for:
         return ""
     name = state.moment.naming.name

@@ -9,6 +9,7 @@ from raftviz.core.explain.event_words.message_words import message_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Write
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.moment_counts import saved_part
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.log import Log
 from raftviz.raft.messages import AppendEntriesResponse, entries_of, term_of
@@ -75,11 +76,13 @@ def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
     if "memory" not in state.details or host.unknown:
         return None
     moment, disk = state.moment, host.disk
-    stored, writes = disk.durable, disk.writes
+    stored, writes = saved_part(moment, host.id, disk.durable), disk.writes
     server = stored if host.status is CRASHED else host.server.persistent
     values, in_memory = _values(moment, stored), _values(moment, server)
     has_new_term = server.current_term != stored.current_term
-    has_new_vote = server.voted_for and (has_new_term or server.voted_for != stored.voted_for)
+    # Only a rule that never saves the term leaves a vote on a disk with term 0.
+    is_later_vote = has_new_term and stored.current_term
+    has_new_vote = server.voted_for and (is_later_vote or server.voted_for != stored.voted_for)
     unsaved = ShelfValues(
         in_memory.term if has_new_term else "", in_memory.vote if has_new_vote else ""
     )
@@ -95,7 +98,7 @@ def disk_shelf(state: StageState, host: Host) -> DiskShelf | None:
         in_memory,
         server.current_term,
         unsaved,
-        tuple(write.persistent for write in writes),
+        tuple(saved_part(moment, host.id, write.persistent) for write in writes),
         (_start_of(moment, host.id, writes[0]), writes[0].done_us) if is_running else (0, 0),
         tuple(_waiting_messages(moment, host)),
         words,

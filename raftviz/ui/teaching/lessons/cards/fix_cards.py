@@ -1,5 +1,6 @@
 """The cards of a ``{fix}``: its rules, the trial of one rule, and the rule that has held."""
 
+from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtWidgets import QLabel, QWidget
@@ -8,20 +9,22 @@ from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.running.rule_trials import FixTrials, RuleOutcome
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.widgets.answer_forms import choice_button
-from raftviz.ui.base.widgets.buttons import WrappingButton
+from raftviz.ui.base.widgets.buttons import WrappingButton, link_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.fix_stories import (
     OWN_ATTACK,
+    SKIP_ATTACKS,
     SOLUTIONS_ATTACK,
+    TRY_OTHERS,
+    go_on_text,
     shown_replay,
     verdict_of,
 )
 from raftviz.ui.teaching.student_decisions.cards import verdict_label
-
-LET_RAFTVIZ_ATTACK, TRY_ANOTHER = "Let raftviz attack", "Try another rule"
 
 
 def fix_cards(run: LessonRun, lessons: LessonController) -> list[QWidget]:
@@ -31,7 +34,7 @@ def fix_cards(run: LessonRun, lessons: LessonController) -> list[QWidget]:
     fixes = lessons.fixes
     cards: list[QWidget] = [text_label(fixes.fault, tone="broken")] if fixes.fault else []
     if trials := fixes.trials:
-        cards.append(HeldCard(trials) if run.current.is_done else FixCard(trials, run, lessons))
+        cards.append((HeldCard if run.current.is_done else FixCard)(trials, run, lessons))
     return cards
 
 
@@ -50,18 +53,22 @@ def _rule_label(option: RuleOption, *, has_held: bool = False) -> QLabel:
     return verdict_label(f"Rule: {option.text}", is_right=has_held or None)
 
 
+def _link(text: str, run: Callable[[], object]) -> QWidget:
+    link = link_button(text, run)
+    link.setProperty("inline", "true")
+    return link
+
+
 class FixCard(QuestionCard):
     """Lists the rules, and marks those that the student has tried. A click tries a rule."""
 
     def __init__(self, trials: FixTrials, run: LessonRun, lessons: LessonController) -> None:
         super().__init__("")
         self.remove_box()
-        self.note = text_label(
-            OWN_ATTACK if trials.attack.is_own else SOLUTIONS_ATTACK,
-            tone="accent",
-            scale=READING_SCALE,
-        )
-        self.add(self.note, text_label(trials.fix.question, scale=TASK_SCALE, bold=True))
+        if not run.current.is_done:
+            note = OWN_ATTACK if trials.attack.is_own else SOLUTIONS_ATTACK
+            self.note = text_label(note, tone="accent", scale=READING_SCALE)
+            self.add(self.note, text_label(trials.fix.question, scale=TASK_SCALE, bold=True))
         self.buttons: list[WrappingButton] = []
         self.marks: dict[int, QLabel] = {}
         for at, option in enumerate(trials.fix.options):
@@ -83,16 +90,18 @@ class TrialCard(StepCard):
     def __init__(self, lessons: LessonController) -> None:
         fixes = lessons.fixes
         assert fixes.player is not None
-        text = LET_RAFTVIZ_ATTACK if fixes.awaits_counter else TRY_ANOTHER
+        text = go_on_text(fixes.trial, fixes.story_number)
         self.view = OutcomeCard(fixes.player, lessons.outline, fixes.go_on, go_on_text=text)
         super().__init__("", _rule_label(fixes.trial.option), self.view)
         self.remove_box()
+        if fixes.trial.option.is_rafts and fixes.story_number and fixes.awaits_attack:
+            self.add(FlowRow(_link(SKIP_ATTACKS, fixes.end_trial)))
 
 
 class HeldCard(StepCard):
-    """Says that the rule has held. The lesson's text below it names the rule."""
+    """Says that the rule has held, and offers the others. The lesson's text below it names the rule."""
 
-    def __init__(self, trials: FixTrials) -> None:
+    def __init__(self, trials: FixTrials, run: LessonRun, lessons: LessonController) -> None:
         ending = shown_replay(trials.of(trials.rafts)).ending
         super().__init__(
             "",
@@ -101,3 +110,7 @@ class HeldCard(StepCard):
             text_label(verdict_of(RuleOutcome.HOLDS, trials.attack), scale=PROSE_SCALE),
         )
         self.remove_box()
+        self.rules = FixCard(trials, run, lessons)
+        self.link = _link(TRY_OTHERS, lambda: self.rules.setVisible(self.rules.isHidden()))
+        self.add(FlowRow(self.link), self.rules)
+        self.rules.setVisible(lessons.fixes.is_exploring)

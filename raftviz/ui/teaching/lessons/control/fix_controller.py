@@ -37,7 +37,12 @@ class FixController(QObject):
         """Why the current step's ``{fix}`` doesn't work, or an empty text."""
         self.player: StoryPlayer | None = None
         self._chosen = 0
-        self._has_countered = False
+        self._stories: list[SideStory] = []
+        self.story_number = 0
+        """Which story of the trial is on the stage. The replay of the student's attack is 0."""
+        self.is_exploring = False
+        """Whether the student has tried a wrong rule after Raft's rule has held."""
+        self._has_held = False
         self._resting: Session | None = None
         active.changed.connect(self._rest)
         active.uncovered.connect(self._rest)
@@ -56,9 +61,9 @@ class FixController(QObject):
         return self.trials.of(self._chosen)
 
     @property
-    def awaits_counter(self) -> bool:
-        """Whether raftviz's own attack follows the story on the stage."""
-        return self.trial.counter is not None and not self._has_countered
+    def awaits_attack(self) -> bool:
+        """Whether one of raftviz's own attacks follows the story on the stage."""
+        return self.story_number + 1 < len(self._stories)
 
     def _rest(self) -> None:
         run = self._active.student_run
@@ -93,7 +98,7 @@ class FixController(QObject):
 
     def choose(self, option: int) -> None:
         """Replay the attack under the rule with this index."""
-        from raftviz.ui.teaching.lessons.control.fix_stories import replay_story
+        from raftviz.ui.teaching.lessons.control.fix_stories import trial_stories
 
         assert self.trials is not None
         try:
@@ -102,34 +107,34 @@ class FixController(QObject):
             self._report(error)
             return
         self._run.passages.close()
-        self._chosen, self._has_countered, self.fault = option, False, ""
-        self._play(replay_story(trial, self.trials.attack, self._run.session))
+        self._chosen, self.fault = option, ""
+        self.is_exploring = self._run.current.is_done and not trial.option.is_rafts
+        self._stories = trial_stories(trial, self.trials.attack, self._run.session)
+        self._play(0)
 
     def show_me(self) -> None:
-        """Play Raft's rule. A step without an attack to replay is simply finished."""
-        if self.trials is not None:
-            self.choose(self.trials.rafts)
-        else:
+        """Finish the step, and play Raft's rule if there's an attack to replay."""
+        with self._context.batch():
             self._run.blocks.finish_fix()
             self._active.update()
+        if self.trials is not None:
+            self.choose(self.trials.rafts)
 
     def go_on(self) -> None:
         """After a story, let raftviz attack if it's its turn, or else return to the rules."""
-        from raftviz.ui.teaching.lessons.control.fix_stories import counter_story
-
-        if self.awaits_counter:
-            self._has_countered = True
-            self._play(counter_story(self.trial, self._run.session))
+        if self.awaits_attack:
+            self._play(self.story_number + 1)
         else:
-            self._end_story()
+            self.end_trial()
 
-    def _play(self, story: "SideStory") -> None:
+    def _play(self, number: int) -> None:
         from raftviz.ui.stories.player import StoryPlayer
 
         with self._context.batch():
             self._close_player()
+            self.story_number = number
             self.player = player = StoryPlayer(self._context, self, "Back to the rules")
-            player.load(story)
+            player.load(self._stories[number])
             player.show()
             player.changed.connect(self._follow_story)
             self.changed.emit()
@@ -139,18 +144,20 @@ class FixController(QObject):
         if (player := self.player) is None:
             return
         if not player.is_on_stage:
-            self._end_story()
+            self.end_trial()
         elif player.rests_at_end and self.trial.option.is_rafts:
-            self._run.blocks.finish_fix()
-            self._end_story()
-        elif player.rests_at_end and not self.awaits_counter:
+            self._has_held = True
+        elif player.rests_at_end and not self.awaits_attack:
             self._run.current.tried_rules |= {self._chosen}
             self._active.save_place()
 
-    def _end_story(self) -> None:
+    def end_trial(self) -> None:
+        """Leave the stories. Once Raft's rule has stopped the student's attack, this finishes the step."""
         with self._context.batch():
             self._close_player()
             if (run := self._active.run) and run.session is self._controller.own_session:
+                if self._has_held:
+                    run.blocks.finish_fix()
                 self._active.update()
 
     def _close_player(self) -> None:
@@ -164,3 +171,4 @@ class FixController(QObject):
         if self._controller.session is self._resting:
             self._controller.leave_aside()
         self.trials, self._resting, self.fault = None, None, ""
+        self._stories, self._has_held, self.is_exploring = [], False, False

@@ -1,9 +1,14 @@
 """Prepares what the stage shows in a ``{fix}``, and has the words for its outcomes. This module needs no Qt."""
 
+from collections.abc import Iterator
+
+import attrs
+
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.details import Details
 from raftviz.core.sim.secrecy.sources import of_story
+from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.system.plurals import counted
 from raftviz.teaching.lessons.running.attacks import Attack
 from raftviz.teaching.lessons.running.rule_trials import PlayedAttack, RuleOutcome, RuleTrial
@@ -15,6 +20,12 @@ from raftviz.ui.stories.story import RunEnding, SideStory, stopped_at_harm
 
 OWN_ATTACK = "This is how your attack ended."
 SOLUTIONS_ATTACK = "You have no attack of your own here, so we'll use the lesson's."
+LET_RAFTVIZ_ATTACK, NEXT_ATTACK = "Let raftviz attack", "Next attack"
+TRY_ANOTHER, KEEP_RULE = "Try another rule", "Keep this rule"
+SKIP_ATTACKS, TRY_OTHERS = "Skip raftviz's attacks", "Try the other rules"
+
+_BRISK_PACE = 2.0
+"""The pace of raftviz's attacks on Raft's rule. Their moves have no sentences to read."""
 
 _TELLING: Details = frozenset({"bugs", "majorities"})
 """Only wrong rules would get the badge for bugs, and only Raft's rule the overlapping majorities."""
@@ -42,9 +53,8 @@ def attack_at_end(attack: Attack, home: Session) -> ContinuationSession:
     branch, end = attack.end.branch, attack.end.count
     counts = sorted({*branch.act_numbers(attack.prepared, end)}) or [attack.prepared]
     stops = tuple(Cursor(branch, count, branch.time_at(count)) for count in (*counts, end))
-    return run_at_end(
-        PlayedAttack(attack.run.session.checker, stops, ("",) * len(counts), ""), home, is_harm=True
-    )
+    played = PlayedAttack(attack.run.session.checker, stops, ("",) * len(counts), "", attack.labels)
+    return run_at_end(played, home, is_harm=True)
 
 
 def run_at_end(
@@ -52,8 +62,11 @@ def run_at_end(
 ) -> ContinuationSession:
     """Return a run after its last move, with the other details that the lesson's session ``home`` shows."""
     secrecy = of_story(home.spoilers.secrecy).in_rule_trial(withheld)
-    run = ContinuationSession(played.checker, played.stops, played.texts, secrecy)
-    run.title = home.title
+    # A failed attack can still break a property that no passenger notices, but a story has only one verdict.
+    checker = played.checker if is_harm else played.checker.without_violations()
+    run = ContinuationSession(checker, played.stops, played.texts, secrecy)
+    staging = attrs.evolve(WATCHED_STORY, labels=played.labels)
+    run.title, run.spoilers.staged = home.title, lambda: staging
     if is_harm:
         run.harms += tuple(violation.property for violation in played.violations[-1:])
     run.finish(-1)
@@ -66,12 +79,20 @@ def shown_replay(trial: RuleTrial) -> PlayedAttack:
 
 
 def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideStory]:
-    """Return the replay of the attack, and then raftviz's own attack if there is one."""
-    replay = replay_story(trial, attack, home)
-    return [replay, counter_story(trial, home)] if trial.counter else [replay]
+    """Return the replay of the attack, and then raftviz's own attacks, if the rule has stopped it."""
+    counters = [_counter_story(trial, home)] if trial.counter else _survival_stories(trial, home)
+    return [_replay_story(trial, attack, home), *counters]
 
 
-def replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
+def go_on_text(trial: RuleTrial, number: int) -> str:
+    """Return the text of the button below the trial's story with this index."""
+    attacks = 1 if trial.counter else len(trial.survived)
+    if number < attacks:
+        return NEXT_ATTACK if number else LET_RAFTVIZ_ATTACK
+    return KEEP_RULE if trial.option.is_rafts else TRY_ANOTHER
+
+
+def _replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
     """Return the story in which the attack meets the chosen rule."""
     is_harm = trial.outcome is RuleOutcome.HARM
     replay = shown_replay(trial)
@@ -84,15 +105,27 @@ def replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
     return _story(run, opening, replay.ending, cause, "good")
 
 
-def counter_story(trial: RuleTrial, home: Session) -> SideStory:
+def _counter_story(trial: RuleTrial, home: Session) -> SideStory:
     """Return the story in which raftviz refutes a rule that has stopped the attack."""
     assert trial.counter is not None
     run, ending = run_at_end(trial.counter, home, _TELLING, is_harm=True), trial.counter.ending
-    servers = counted(len(run.moment.servers), "server")
-    opening = f"raftviz's attack, in another cluster with {servers}:"
+    opening = f"raftviz's attack, {_in_other_cluster(run)}:"
     if trial.outcome is RuleOutcome.STUCK:
         ending = f"Safe, but stuck. {ending}"
     return _story(run, opening, ending, trial.option.because, "broken")
+
+
+def _survival_stories(trial: RuleTrial, home: Session) -> Iterator[SideStory]:
+    for number, (beaten, played) in enumerate(trial.survived, 1):
+        run = run_at_end(attrs.evolve(played, texts=("",) * len(played.texts)), home, _TELLING)
+        run.pace, total = _BRISK_PACE, len(trial.survived)
+        which = f"attack {number} of {total}" if total > 1 else "attack"
+        opening = f"raftviz's {which}, {_in_other_cluster(run)}. It beats the rule “{beaten.text}”."
+        yield _story(run, opening, "This attack fails too.", played.ending, "good")
+
+
+def _in_other_cluster(run: ContinuationSession) -> str:
+    return f"in another cluster with {counted(len(run.moment.servers), 'server')}"
 
 
 def _story(
