@@ -40,7 +40,7 @@ def test_only_the_leader_that_does_not_commit_has_a_note():
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
 def test_the_note_stays_at_the_server_where_the_passengers_have_booked():
-    run = step_of("who-may-lead", "you-are-s5")
+    run = step_of("who-may-lead", "s2-needs-your-vote")
     decision = run.current.open_decision
     start = run.questions.answer(decision.right).asked_at
     yours, _ = result_of(decision_story(run.session, decision, start, NO)).endings

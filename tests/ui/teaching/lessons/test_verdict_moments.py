@@ -109,7 +109,7 @@ def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, 
         pytest.param("repairing-a-follower", 3, [(1, 3, 3), (4, 3, 2)], id="deleted conflict"),
         pytest.param("repairing-a-follower", 4, [(1, 4, 3), (5, 2, 1)], id="short log"),
         pytest.param("repairing-a-follower", 6, [(1, 6, 4), (4, 6, 4)], id="no conflict"),
-        pytest.param("who-may-lead", 2, [(2, 2, 3), (5, 4, 2)], id="vote"),
+        pytest.param("who-may-lead", 2, [(2, 2, 2), (5, 4, 1)], id="vote"),
     ],
 )
 def test_a_verdict_outlines_the_compared_entries(person, lesson, number, compared):

@@ -202,7 +202,7 @@ def test_an_old_backup_loses_what_was_on_disk():
 
 
 def test_the_shelves_stay_while_the_way_to_their_question_plays():
-    run = step_of("what-must-be-on-disk", "disks-in-a-power-failure")
+    run = step_of("what-must-be-on-disk", "the-power-fails")
     run.reveals.replay_from(run.play_action())
     assert run.view.secrecy.shows("memory")
     run.session.go_to_end()
