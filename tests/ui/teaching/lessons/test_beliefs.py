@@ -23,6 +23,39 @@ from tests.teaching.lessons.sample_lessons import HEAD, lesson_file
 from tests.ui.answering import give_answer, pass_story
 from tests.ui.user import Person, SharedWindow
 
+OLD_ENTRY = """---
+title: An old entry
+cluster: machine=seats no_op=off
+start: |
+  whiteboard on
+  elect S1 with S2 S3 S4 S5
+  request "book Bob" to S1 from C2
+  elect S5 with S1 S3 S4
+  request "book Cy" to S5 from C3
+  elect S1 with S3 S4 S5
+  copy S1 -> S2 S3
+---
+
+# More copies
+
+Bob and Cy are waiting.
+
+```{idea} four-copies
+- S1 makes a fourth copy and then crashes.
+  copy S1 -> S4
+  crash S1
+- S5 wins.
+  elect S5 with S2 S3
+ending: Four servers have Bob's booking, but the new leader doesn't.
+check: leader == S5 and copies("book Bob") == 4
+```
+
+```{predict} How many copies protect Bob's booking?
+- [ ] Four `believes: four-copies`
+- [x] Five
+```
+"""
+
 QUESTION = """
 # Who leads?
 
@@ -217,13 +250,10 @@ class TestWrongIdeas:
         give_answer(person.window, "A majority")
         assert person.window.lessons.run.current.is_done
 
-    @pytest.mark.usefixtures("shipped")
-    def test_a_passenger_who_already_waited_is_not_outlined(self, person) -> None:
+    def test_a_passenger_who_already_waited_is_not_outlined(self, person, tmp_path) -> None:
         lessons = person.window.lessons
-        assert lessons.open("what-is-committed")
-        lessons.steps.begin_at(1)
-        question = lessons.run.current.question
-        lessons.steps.answer(next(at for at in range(3) if question.idea(at)))
+        assert lessons.open(lesson_file(tmp_path, OLD_ENTRY, head=""))
+        give_answer(person.window, "Four")
         lessons.side_trips.continue_story()
         assert next(filter(None, harm_pointers(person.session))) == ["server:S5"]
 

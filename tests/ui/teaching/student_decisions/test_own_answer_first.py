@@ -317,15 +317,49 @@ def test_a_new_attempt_ends_the_story_and_keeps_the_mistake(person, lessons, com
     assert lessons.progress.answers(lessons.run)[question.id] is False
 
 
+UNSAVED_VOTE = """---
+title: A vote
+servers: 3
+cluster: machine=seats no_op=off
+start: whiteboard on
+---
+
+# You're S2
+
+S1 asks for your vote.
+
+```{do}
+elect S1 with S2
+```
+
+```{decide}
+message: RequestVote S1 -> S2
+decision: save
+```
+
+S1 has won and sends you Ann's booking.
+
+```{do}
+request "book Ann" to S1 from C1
+copy S1 -> S2
+```
+
+```{decide}
+message: AppendEntries S1 -> S2
+decision: save
+```
+"""
+
+
 @pytest.mark.long
-@pytest.mark.usefixtures("shipped")
 def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(
-    person, qtbot, monkeypatch
+    person, qtbot, monkeypatch, tmp_path
 ):
     window = person.window
     monkeypatch.setattr(window.lessons.active, "stakes", Stakes(follows_page=lambda: True))
-    assert window.lessons.open("what-must-be-on-disk")
-    window.lessons.steps.begin_at(1)
+    path = tmp_path / "vote.md"
+    path.write_text(UNSAVED_VOTE, encoding="utf-8")
+    assert window.lessons.open(str(path))
     decide(person, NO)
     main = view(person).main
     qtbot.waitUntil(lambda: window.focusWidget() is main)
