@@ -94,8 +94,8 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
             _without_fixes(lesson, lesson.ids.steps[: number or 0]),
         )
     if lesson.ids.is_rebuilt_from(former.ids.steps) and not lesson.candidates:
-        following = store.first_unfinished_step(lesson.ids)
-        return LeftStep(number, draw, place.has_work, following, is_rebuilt=True)
+        first = store.first_unfinished_step(lesson.ids)
+        return LeftStep(number, draw, place.has_work, first, is_rebuilt=True)
     following = following_step(lesson, former.ids.steps, place.step, _finished_steps(former, place))
     passed_over = lesson.ids.steps_passed_over(place.step, former.ids.steps)
     return LeftStep(number, draw, place.has_work, following, _without_fixes(lesson, passed_over))
