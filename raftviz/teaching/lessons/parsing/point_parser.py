@@ -40,6 +40,7 @@ _SETTINGS = {
     "id",
     "lesson",
     "you",
+    "guess",
 }
 _SERVER = re.compile(r"s(\d{1,3})")
 _ENTRIES = re.compile(r"s(\d{1,3}) +(\d{1,6})(?: *- *(\d{1,6}))?")
@@ -100,6 +101,7 @@ def parse_point(
         lesson=parser.lesson(),
         stop_at=parser.stop_at(),
         own_server=parser.own_server(),
+        is_guess=directive.is_yes(settings, "guess", "no"),
         cause=unescaped(settings.get("cause", ("", 0))[0]),
         targets=targets,
         where=where,

@@ -72,6 +72,7 @@ PREDICT = [
 POINT = [
     *question("point Who?", ["servers: all", "where: it.term == 0"], *COMMON, *WAITING),
     *question("point Who?", ["servers: all", "where: it == S2"], "choose: one", CAUSE),
+    *question("point Who?", ["servers: all", "where: it == S2"], "guess: yes"),
     *question("point Which?", ["entries: S1 1-2", "where: it.term == 1"]),
     *question(
         "point Which?",
