@@ -25,7 +25,7 @@ from raftviz.teaching.lessons.model.blocks import (
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.fixes import Fix
-from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.paper_text import on_paper, rules_on_paper
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
@@ -76,7 +76,7 @@ class SlideText:
     has_image: bool = False
     """Whether the teacher's own picture takes the place of a cluster."""
     hides_picture: bool = False
-    """Whether the text needs the whole screen, for code or for all moves of a case."""
+    """Whether the text needs the whole screen, for code, Figure 2 or all moves of a case."""
     step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)
     """The progress of the lesson at this stop."""
     frame: "SlideFrame | None" = attrs.field(default=None, repr=False)
@@ -198,7 +198,9 @@ def _own_text(slide: PreparedSlide, stop: Stop | None) -> SlideText:
     if step and step.case:  # The moves need a large picture, so the column stays narrow.
         is_vote = step.question is not None and text.move is None
         return attrs.evolve(text, hides_picture=is_vote or any(map(_is_code, text.blocks)))
-    return attrs.evolve(text, hides_picture=bool(text.asked and text.asked.about_bug == "code"))
+    is_code = bool(text.asked and text.asked.about_bug == "code")
+    has_only_rules = bool(step and step.step.shows_only_rules and text.blocks)
+    return attrs.evolve(text, hides_picture=is_code or has_only_rules)
 
 
 def _text_of_fix(
@@ -324,6 +326,8 @@ def _new_blocks(step: StepProgress, before: StepProgress | None) -> Iterator[Blo
                 yield block
         if text:
             yield Prose(block.line, text)
+    if step.is_done and first < step.block_index:
+        yield from rules_on_paper(step.step)
 
 
 def _without_buttons(text: str) -> str:

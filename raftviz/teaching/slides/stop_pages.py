@@ -26,7 +26,7 @@ from raftviz.teaching.lessons.model.blocks import (
     Task,
 )
 from raftviz.teaching.lessons.model.cases import CaseQuestion, brief_rule
-from raftviz.teaching.lessons.model.paper_text import on_paper, slide_question
+from raftviz.teaching.lessons.model.paper_text import on_paper, rules_on_paper, slide_question
 from raftviz.teaching.lessons.model.pointing import (
     NONE,
     EntryTarget,
@@ -231,7 +231,9 @@ def _look(sides: PicturePage) -> list[object]:
 def _of_step(page: StopPage, step: StepProgress, told: int, servers: int) -> Iterator[StopPage]:
     """Yield the pages with the answers, texts and question that follow the first ``told`` blocks."""
     blocks, question = step.step.blocks[told : step.block_index], step.question
-    texts = _paragraphs(blocks)
+    texts = _paragraphs(
+        (*blocks, *rules_on_paper(step.step)) if blocks and step.is_done else blocks
+    )
     for fix in (block for block in blocks if step.case and isinstance(block, Bugfix)):
         texts += (f"✗ With the bug:\n{fix.bug}", f"✓ Correct:\n{fix.correct}")
     is_history = any(isinstance(block, PlayedAction) for block in blocks)

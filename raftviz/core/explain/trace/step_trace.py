@@ -27,7 +27,7 @@ _RANKS = {reason.id: rank for rank, reason in enumerate(ALL_REASONS)}
 _INSTEAD_OF = {"back-off": "skip-term"}
 """For the rule of a reason, the line that does its work if it runs."""
 
-_ALSO_LIT = {
+DEFINED_BY = {
     "currentTerm": "current-term", "votedFor": "voted-for", "last entry": "log",
     "commitIndex": "commit-index", "lastApplied": "last-applied", "nextIndex": "next-index",
     "matchIndex": "match-index", "lastIncludedIndex": "snapshot",
@@ -71,8 +71,8 @@ class StepTrace:
         lines, lit = self.groups[self.main_group], {}
         for line in lines:
             for text, name in _assignments(line, naming):
-                if name in _ALSO_LIT:
-                    lit[_ALSO_LIT[name]] = text
+                if name in DEFINED_BY:
+                    lit[DEFINED_BY[name]] = text
             for message in line.messages:
                 if message.rule:
                     lit[message.rule] = message.summary(naming)

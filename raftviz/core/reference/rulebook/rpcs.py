@@ -21,7 +21,7 @@ _APPEND_FIELDS = (
             "`entries[]`": "the entries to store, or none in a heartbeat",
             "`leaderCommit`": "the leader's `commitIndex`",
         },
-        lesson="replicating-a-command",
+        lesson="repairing-a-follower",
     ),
     Rule(
         "append-response",
@@ -34,7 +34,7 @@ _APPEND_FIELDS = (
             "`term`": "the receiver's `currentTerm`, so a stale leader finds out",
             "`success`": "true if the request passed steps 1 and 2",
         },
-        lesson="replicating-a-command",
+        lesson="repairing-a-follower",
     ),
 )
 
@@ -70,6 +70,7 @@ _APPEND_STEPS = (
         number="3",
         implied="Don't delete anything else, even if your log goes past the end of the request.",
         lesson="repairing-a-follower",
+        teaches_implied=True,
     ),
     Rule(
         "store-entries",
@@ -77,7 +78,7 @@ _APPEND_STEPS = (
         "Add each of the `entries[]` that isn't in your log yet. The first one belongs at `prevLogIndex` + 1.",
         (rules.merge_entries,),
         number="4",
-        lesson="replicating-a-command",
+        lesson="repairing-a-follower",
     ),
     Rule(
         "follower-commits",
@@ -87,7 +88,8 @@ _APPEND_STEPS = (
         number="5",
         implied="That index is `prevLogIndex` + the number of `entries[]`, even in a heartbeat. Never lower "
         "`commitIndex`. Once you're done, reply `success` = true.",
-        lesson="replicating-a-command",
+        lesson="partitions",
+        teaches_implied=True,
     ),
 )
 
@@ -105,7 +107,7 @@ _VOTE_FIELDS = (
             "`lastLogIndex`": "the index of the candidate's last entry, or 0 if its log is empty",
             "`lastLogTerm`": "the term of that entry, or 0 if there isn't one",
         },
-        lesson="a-leader-falls",
+        lesson="who-may-lead",
     ),
     Rule(
         "vote-response",
@@ -129,7 +131,7 @@ _VOTE_STEPS = (
         "If `term` < `currentTerm`, reply `voteGranted` = false and stop.",
         (rules.accepts_term, handle_request_vote),
         number="1",
-        lesson="terms-and-heartbeats",
+        lesson="a-leader-falls",
     ),
     Rule(
         "vote-once",
@@ -157,6 +159,7 @@ _VOTE_STEPS = (
         number="2",
         implied="First set `votedFor` = `candidateId` and restart your election timer. Voting no doesn't restart it.",
         lesson="a-leader-falls",
+        teaches_implied=True,
     ),
 )
 

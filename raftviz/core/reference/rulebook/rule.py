@@ -63,6 +63,8 @@ class Rule:
     """The meaning of each field of a message."""
     lesson: str = ""
     """The name of the lesson that teaches the rule."""
+    teaches_implied: bool = False
+    """Whether a lesson's ``{rules}`` also shows what's implied. Most of it only matters to an implementation."""
     used_if: UsedIf | None = None
     """Whether a cluster with these options and servers uses the rule. Without it, the chapter decides."""
 
@@ -79,6 +81,11 @@ class Rule:
     def plain(self) -> str:
         """The rule for a student who may not know the paper's identifiers. It omits a detail that uses them."""
         return f"{self.title}." if "`" in self.detail or not self.detail else self.statement
+
+    @property
+    def for_beginners(self) -> "Rule":
+        """The rule as a lesson's ``{rules}`` shows it."""
+        return self if self.teaches_implied else attrs.evolve(self, implied="")
 
     @property
     def statement(self) -> str:

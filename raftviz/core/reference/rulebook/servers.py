@@ -59,7 +59,7 @@ _FOLLOWERS = (
         seen_in=sends(messages.AppendEntriesResponse, messages.RequestVoteResponse),
         section="§5.2",
         implied="Candidates and leaders answer these requests in the same way.",
-        lesson="terms-and-heartbeats",
+        lesson="a-leader-falls",
     ),
     Rule(
         "hear-leader",
@@ -124,6 +124,7 @@ _CANDIDATES = (
         (rules.quorum, rules.wins_at_once, become_leader, rules.begins_with_no_op),
         implied="Crashed servers still count toward the total. If you're the only server, your own vote is enough.",
         lesson="a-leader-falls",
+        teaches_implied=True,
     ),
     Rule(
         "follow-leader",
@@ -142,6 +143,7 @@ _CANDIDATES = (
         section="§5.2",
         implied="Pick a new random timeout, so the vote doesn't split the same way.",
         lesson="split-votes",
+        teaches_implied=True,
     ),
 )
 
@@ -189,7 +191,7 @@ _LEADERS = (
         ),
         section="§5.3",
         implied="Set `prevLogIndex` = `nextIndex` − 1, even in a heartbeat. If you don't get a response, retry.",
-        lesson="replicating-a-command",
+        lesson="repairing-a-follower",
     ),
     Rule(
         "count-copies",
@@ -199,7 +201,7 @@ _LEADERS = (
         implied="Set `matchIndex` = that request's `prevLogIndex` + its number of entries, but never lower it. Then "
         "set `nextIndex` = `matchIndex` + 1. Use only responses from `currentTerm`. If you can't tell which "
         "request a response answers, have the follower send that index back.",
-        lesson="replicating-a-command",
+        lesson="repairing-a-follower",
     ),
     Rule(
         "back-off",
@@ -220,6 +222,7 @@ _LEADERS = (
         implied="Take the highest such N. Your own log counts toward the majority. Look again whenever a `matchIndex` "
         "rises or you've saved an entry.",
         lesson="replicating-a-command",
+        teaches_implied=True,
     ),
     Rule(
         "own-term-only",

@@ -44,6 +44,7 @@ _PERSISTENT = (
         section="§5.2",
         implied="A new term clears it, and nothing else does.",
         lesson="a-leader-falls",
+        teaches_implied=True,
     ),
     Rule(
         "log",
@@ -121,7 +122,7 @@ _OF_LEADERS = (
         (rules.match_index_after_success, Leader),
         seen_in=changes(_of_leader(lambda leader: leader.match_index)),
         section="Figure 2",
-        lesson="repairing-a-follower",
+        lesson="replicating-a-command",
     ),
 )
 

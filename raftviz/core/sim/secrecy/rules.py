@@ -404,6 +404,11 @@ class Secrecy:
         )
 
     @property
+    def after_last_answer(self) -> "Secrecy":
+        """This secrecy without what a step has hidden for its questions. Untaught ideas stay hidden."""
+        return attrs.evolve(self, phase=_FREE, withheld=frozenset())
+
+    @property
     def only_facts(self) -> "Secrecy":
         """This secrecy while a question is asked."""
         details = self.details & (FACT_DETAILS | self.given)

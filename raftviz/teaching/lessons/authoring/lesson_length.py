@@ -35,15 +35,15 @@ _RULE_S = 20
 _FRAME_S = 0.25
 
 
-def estimated_minutes(lesson: Lesson) -> float:
-    """Estimate how many minutes students need for a lesson, including tasks, questions and playback.
+def estimated_minutes(lesson: Lesson, steps: range | None = None) -> float:
+    """Estimate how many minutes students need for a lesson or some of its steps, including tasks, questions and playback.
 
     Raises ScriptError if a solution of the lesson cannot be run.
     """
-    run = LessonRun(lesson)
-    parts = [*walk(run, range(len(lesson.steps)))]
+    run, steps = LessonRun(lesson), steps or range(len(lesson.steps))
+    parts = [*walk(run, steps)]
     playback_s = sum(_playback_s(run.session, part) for part in parts)
-    return (sum(map(_text_s, lesson.steps)) + playback_s) / 60
+    return (sum(_text_s(lesson.steps[number]) for number in steps) + playback_s) / 60
 
 
 def _text_s(step: LessonStep) -> float:

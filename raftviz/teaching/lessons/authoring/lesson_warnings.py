@@ -60,11 +60,16 @@ def _reveal_warnings(lesson: Lesson, later: LaterWords) -> Iterator[LessonFault]
 
 
 def _size_warnings(lesson: Lesson) -> Iterator[LessonFault]:
-    if (steps := len(lesson.steps)) > _MOST_STEPS:
-        yield LessonFault(1, f"the lesson has {steps} steps; try to keep it to {_MOST_STEPS}")
-    if (minutes := round(estimated_minutes(lesson))) > _MOST_MINUTES:
-        message = f"the lesson will take students about {minutes} minutes; try to keep it to {_MOST_MINUTES}"
-        yield LessonFault(1, message)
+    for number, part in enumerate(lesson.parts, 1):
+        name = f"part {number}" if len(lesson.parts) > 1 else "the lesson"
+        line = lesson.steps[part.start].line if part.start else 1
+        if len(part) > _MOST_STEPS:
+            yield LessonFault(
+                line, f"{name} has {len(part)} steps; try to keep it to {_MOST_STEPS}"
+            )
+        if (minutes := round(estimated_minutes(lesson, part))) > _MOST_MINUTES:
+            message = f"{name} will take students about {minutes} minutes; try to keep it to {_MOST_MINUTES}"
+            yield LessonFault(line, message)
 
 
 def _step_warnings(lesson: Lesson) -> Iterator[LessonFault]:

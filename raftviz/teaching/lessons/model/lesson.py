@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from functools import cached_property
-from itertools import pairwise
 from typing import TypeVar
 
 import attrs
@@ -32,11 +31,15 @@ from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 from raftviz.teaching.lessons.model.need_words import needs_of_block
-from raftviz.teaching.lessons.model.passages import passages_in
+from raftviz.teaching.lessons.model.parts import parts_from
+from raftviz.teaching.lessons.model.passages import is_timeless, passages_in
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.tools.experiments.studies import SliderStudy
 
 AnyBlock = TypeVar("AnyBlock", bound=Block)
+
+_RULES_IN_TEXT = 2
+"""This many lines of Figure 2 fit below the text of a summary."""
 
 
 def uses_cluster(block: Block) -> bool:
@@ -104,6 +107,12 @@ class LessonStep:
     def shows_only_clients(self) -> bool:
         """Whether the clients' operations replace the cluster in the window."""
         return any(watch.shows_only_clients for watch in self.all(ViewDirective))
+
+    @property
+    def shows_only_rules(self) -> bool:
+        """Whether the step's lines of Figure 2 need the cluster's room, and nothing else in the step does."""
+        needs_stage = bool(self.study or self.diagrams) or not is_timeless(self.blocks)
+        return len(self.rule_ids) > _RULES_IN_TEXT and not needs_stage
 
     @property
     def tasks(self) -> list[Task]:
@@ -260,7 +269,7 @@ class Lesson:
     def parts(self) -> list[range]:
         """The indexes of the steps in each part. Most lessons have one part."""
         firsts = (number for number, step in enumerate(self.steps) if step.part_title)
-        return [range(first, end) for first, end in pairwise((0, *firsts, len(self.steps)))]
+        return parts_from(firsts, len(self.steps))
 
     @property
     def draw(self) -> int:

@@ -9,6 +9,7 @@ lesson parser, which is slower. The lesson parser uses this module.
 """
 
 import re
+from bisect import bisect
 from collections.abc import Iterator, Sequence
 from functools import cache
 from pathlib import Path
@@ -44,6 +45,7 @@ _MARKS = ("#", "`", "~", " ")
 _FENCE = re.compile(rf" {{0,3}}(`{{3,}}+(?!.*`)|{CODE_IN_DIRECTIVE}|~{{3,}}+)(.*)")
 _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 """The line before and after the front matter. Some text editors replace ``---`` by a dash."""
+_PART = re.compile(r" {0,3}(?:`{3,}|~{3,})\s*\{part\}", re.IGNORECASE)
 _LONGEST_TITLE = 200
 _QUESTION = re.compile(r"^`{3,}\{(?:predict|point)\}([^\n]*)(.*?)^```", re.MULTILINE | re.DOTALL)
 
@@ -316,6 +318,8 @@ class LessonSummary:
     """Links such as ``lesson#step`` to steps that have moved here. Unlike ``former_names``, they share no progress."""
     optional_after: str = ""
     """For an optional lesson, the name of the lesson after which it is offered."""
+    part_starts: tuple[int, ...] = ()
+    """The indexes of the steps with a ``{part}``."""
 
     @property
     def steps(self) -> int:
@@ -392,7 +396,9 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
     """Return the summary of the lesson with this text."""
     lines = text.splitlines()
     head, name = FrontMatter(lines), name_of(path)
-    titles = [split_title(heading) for _, heading in step_headings(lines, head.end)]
+    headings = dict(step_headings(lines, head.end))
+    titles = [*map(split_title, headings.values())]
+    marks = (number for number, line in enumerate(lines, 1) if _PART.match(line))
     steps = tuple(own_id or id_from(title) for title, own_id, _ in titles)
     former = {id_: step for step, (*_, ids) in zip(steps, titles, strict=True) for id_ in ids}
     ids = LessonIds(name, head.former_names, steps, {}, former, frozenset(_guesses(text)))
@@ -409,4 +415,5 @@ def lesson_summary(path: Path, text: str) -> LessonSummary:
         head.words("needs", ""),
         head.several("former_links", "[split-votes#summary]"),
         head.words("optional_after", ""),
+        tuple(bisect([*headings], mark) - 1 for mark in marks),
     )

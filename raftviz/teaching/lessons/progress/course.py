@@ -22,6 +22,7 @@ from raftviz.teaching.lessons.model.final_test_numbers import (
     title_of_test,
 )
 from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.model.parts import part_number, part_with, parts_from
 from raftviz.teaching.lessons.parsing.editions import archived_edition, edition_of
 from raftviz.teaching.lessons.parsing.outline import (
     BUG_HUNTS,
@@ -57,6 +58,7 @@ class CourseItem(NamedTuple):
     counts_moves: bool = False
     is_optional: bool = False
     best_after: int = 0
+    part_starts: tuple[int, ...] = ()
 
     @property
     def numbered_title(self) -> str:
@@ -79,6 +81,19 @@ class CourseItem(NamedTuple):
         return self.is_finished or self.ids.steps[-1] in self.progress.steps
 
     @property
+    def _place(self) -> str:
+        """Where the lesson resumes, such as “step 4 of 10” or “part 2, step 1 of 6”."""
+        parts = parts_from(self.part_starts, len(self.ids.steps))
+        part = part_with(parts, self.step)
+        step = f"step {self.step - part.start + 1} of {len(part)}"
+        return f"part {part_number(parts, self.step)}, {step}" if self.part_starts else step
+
+    @property
+    def _parts(self) -> str:
+        """The beginning of a text about the length, if the lesson has several parts."""
+        return f"{len(self.part_starts) + 1} parts · " if self.part_starts else ""
+
+    @property
     def result(self) -> str:
         """The progress in a few characters, such as “finished” or “6 moves”."""
         progress = self.progress
@@ -89,10 +104,10 @@ class CourseItem(NamedTuple):
         if self.is_finished:
             return "finished"
         if self.done:
-            return f"step {self.step + 1} of {len(self.ids.steps)}"
+            return self._place
         if self.best_after:
             return f"optional; do\nlesson {self.best_after} first"
-        return "optional" if self.is_optional else f"{self.minutes} min"
+        return "optional" if self.is_optional else f"{self._parts}{self.minutes} min"
 
     @property
     def state(self) -> str:
@@ -105,10 +120,11 @@ class CourseItem(NamedTuple):
             return f"Finished · {right} of {asked} right on the first try" if right else "Finished"
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
-            return f"Step {self.step + 1} of {steps} · about {minutes} left"
+            return f"{self._place.capitalize()} · about {minutes} left"
         if self.best_after:
             return f"Optional; do lesson {self.best_after} first · about {minutes}"
-        return f"Optional · about {minutes}" if self.is_optional else f"About {minutes}"
+        length = f"{self._parts}about {minutes}"
+        return f"Optional · {length}" if self.is_optional else length.capitalize()
 
     @property
     def is_begun(self) -> bool:
@@ -309,6 +325,7 @@ class Course:
             is_challenge=summary.is_challenge,
             counts_moves=summary.counts_moves,
             is_optional=is_optional,
+            part_starts=summary.part_starts,
             best_after=first.number if first and not first.is_finished else 0,
         )
 

@@ -19,6 +19,7 @@ from raftviz.core.sim.staging import Staging
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.model.blocks import Block, Prose, ViewDirective
 from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.paper_text import rules_on_paper
 from raftviz.teaching.lessons.running.deciding_event import stop_position
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.open_questions import secrecy_of, staging_of
@@ -91,7 +92,7 @@ def walk_step(run: LessonRun) -> Iterator[StepPart]:
             yield _solved_part(run.session, blocks, tuple(positions))
             positions, first = positions[-1:], last + 1
     progress, end = positions[-1].state.current, positions[-1].moment
-    blocks = progress.step.blocks[first:]
+    blocks = (*progress.step.blocks[first:], *rules_on_paper(progress.step))
     yield StepPart(
         blocks, tuple(positions), progress.position, end.secrecy, end.staging, is_last=True
     )

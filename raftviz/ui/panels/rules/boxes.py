@@ -20,9 +20,7 @@ _USED = "This cluster also follows these rules."
 class BoxView(QFrame):
     """A title bar above headings and their lines. ``line_of`` returns the one view of a line."""
 
-    def __init__(
-        self, box: FigureBox, line_of: Callable[[Rule], LineView], parent: QWidget
-    ) -> None:
+    def __init__(self, box: FigureBox, line_of: Callable[[Rule], QWidget], parent: QWidget) -> None:
         super().__init__(parent)
         self.setObjectName("figure-box")
         self.setAccessibleName(box)

@@ -3,6 +3,8 @@
 from collections.abc import Container, Iterable, Iterator, Sequence
 from html import escape
 
+from PySide6.QtWidgets import QWidget
+
 from raftviz.core.explain.trace.line import Mark, TracedMessage, TraceLine
 from raftviz.core.explain.trace.step_trace import StepTrace
 from raftviz.core.reference.rulebook import RULES, FigureBox, place_in_figure
@@ -34,6 +36,11 @@ def style_sheet(theme: Theme) -> str:
     )
 
 
+def place_width(view: QWidget) -> int:
+    """Return the width in pixels of the column with the places."""
+    return view.fontMetrics().horizontalAdvance(FigureBox.APPEND_ENTRIES.short_title) + 12
+
+
 def trace_html(trace: StepTrace, moment: Moment, place_px: int, opened: Container[int] = ()) -> str:
     """Return the lines of a trace. Each title is a link with the id of its rule.
 
@@ -45,7 +52,7 @@ def trace_html(trace: StepTrace, moment: Moment, place_px: int, opened: Containe
     parts = [f"… {counted(trace.omitted, 'earlier event')}"] if trace.omitted else []
     for at, group in enumerate(trace.groups):
         if at == trace.main_group or at in opened:
-            parts.append(_table(group, trace.deciding, moment, place_px))
+            parts.append(lines_html(group, trace.deciding, moment, place_px))
             shown += group
         else:
             parts.append(f'<p><a href="{at}" class="set">▸ {escape(_brief(group, naming))}</a></p>')
@@ -69,7 +76,7 @@ def _brief(lines: Sequence[TraceLine], naming: Naming) -> str:
     return f"{start}: {next(sets, '') or next(failed, 'no change')}"
 
 
-def _table(
+def lines_html(
     lines: Iterable[TraceLine], deciding: TraceLine | None, moment: Moment, place_px: int
 ) -> str:
     """Return a row for each line. A row doesn't repeat the box of the row above it."""

@@ -20,14 +20,18 @@ from raftviz.ui.base.widgets.labels import LinkLabel
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.panel import View
 from raftviz.ui.base.widgets.safe_html import PageBrowser
-from raftviz.ui.panels.rules.trace_html import DECIDED, DIFFERENCES, style_sheet, trace_html
+from raftviz.ui.panels.rules.trace_html import (
+    DECIDED,
+    DIFFERENCES,
+    place_width,
+    style_sheet,
+    trace_html,
+)
 
 ANSWER_FIRST = "Answer the question first. The lines might reveal the answer."
 LATER = "The lines appear once this step no longer hides what they'd reveal."
 STEP_FIRST = "Press Step to see which lines of Figure 2 a server runs, with their values."
 PAUSE_FIRST = "Pause or step to see which lines of Figure 2 a server runs."
-
-_LONGEST_PLACE = "AppendEntries"
 
 
 def shown_trace(controller: SessionController, *, looks_back: bool = False) -> StepTrace | None:
@@ -130,10 +134,9 @@ class TraceView(View):
         if trace is None:
             heading, html = "", f'<p class="muted">{_why_empty(moment, is_playing=is_playing)}</p>'
         else:
-            place_px = self.lines.fontMetrics().horizontalAdvance(_LONGEST_PLACE) + 12
             heading, html = (
                 _heading(trace, moment),
-                trace_html(trace, moment, place_px, self._opened),
+                trace_html(trace, moment, place_width(self.lines), self._opened),
             )
         self.heading.show_html(heading)
         if html != self._html:

@@ -133,6 +133,8 @@ IN_LESSONS = {
     "play": [block("play S1 crashes.", "crash S1")],
     "watch": [block("watch", "speed: 1/50", "highlight: S1", "pause: yes", *VIEW)],
     "labels": [block("labels", "S1: the voter")],
+    "rules": [block("rules", "vote-once, win")],
+    "part": ["# The second part\n\nText.\n\n" + block("part A title")],
     "bugfix": [block("bugfix", "respond()", "---", "save()")],
     "compare": [block("compare")],
     "chain": [

@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, Qt, QTimer
 from PySide6.QtGui import QColor, QKeyEvent, QPainter, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
+from PySide6.QtWidgets import QBoxLayout, QLabel, QLineEdit, QPlainTextEdit, QSizePolicy, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
+from raftviz.teaching.lessons.model.parts import part_label, part_with
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.activities import (
@@ -41,6 +42,7 @@ from raftviz.ui.teaching.lessons.column.step_navigation import (
     series_bar,
 )
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
+from raftviz.ui.teaching.lessons.column.step_rules import StepRules
 from raftviz.ui.teaching.lessons.column.step_widgets import EVENT_LABEL
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.control.homework_step import open_steps
@@ -97,7 +99,7 @@ class LessonPanel(View):
         self.notice = text_label(tone="strong")
         for label in (self._title, self.step_title, self._fault, self.notice):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        self._segments = StepIndicator(lessons.steps.go)
+        self._rules = StepRules(context)
         self.series_bar = series_bar()
         self._page = StepPage(lessons, context.controller, context.get(Stage))
         self.empty = text_label("No lesson is open. Choose one from the course.", tone="muted")
@@ -105,7 +107,7 @@ class LessonPanel(View):
         self.buttons = StepButtons(context.actions, self._go_on, lessons.moves.undo)
         back = self.all_lessons, 0, Qt.AlignmentFlag.AlignLeft
         top = row_layout(None, back, (self._part, 1), self.hide_tools, margins=0, spacing=8)
-        steps = row_layout(None, (self._segments, 1), self.start_again, margins=0, spacing=2)
+        steps = self._create_step_row()
         self._head = QWidget()
         head = self._title, steps, self.series_bar, self._fault, self.notice, self.step_title
         column_layout(self._head, *head, margins=0, spacing=6)
@@ -118,6 +120,12 @@ class LessonPanel(View):
         self._connect(context)
         self._show_task_state()
         self.refresh()
+
+    def _create_step_row(self) -> QBoxLayout:
+        self._segments = StepIndicator(self.lessons.steps.go)
+        self.part_link = link_button("", self._go_to_next_part, tip="Go to the other part.")
+        items = self.part_link, (self._segments, 1), self.start_again
+        return row_layout(None, *items, margins=0, spacing=2)
 
     def _add_footer(self) -> None:
         self._column.insertStretch(self._column.indexOf(self.buttons), 0)
@@ -225,8 +233,9 @@ class LessonPanel(View):
     def _order_tabs(self) -> None:
         page, buttons = self._page.widget(), self.buttons
         order = (
-            *(*self._links, self.all_lessons, self.hide_tools, self._segments, self.start_again),
-            *(self._page, *(tab_stops(page) if page else ()), self.leave),
+            *(*self._links, self.all_lessons, self.hide_tools, self.part_link),
+            *(self._segments, self.start_again, self._page, *(tab_stops(page) if page else ())),
+            *(*tab_stops(self._rules.page.widget() or self._rules), self.leave),
             *(self.sentence.retry, self.sentence.why),
             *(buttons.on, buttons.back, buttons.undo, buttons.restart),
             *(buttons.hint, buttons.show_me, buttons.later),
@@ -379,6 +388,11 @@ class LessonPanel(View):
             if run is self._shown_run:
                 self.refresh()
 
+    def _go_to_next_part(self) -> None:
+        if run := self.lessons.run:
+            following = part_with(run.lesson.parts, run.number).stop
+            self.lessons.steps.go(following % len(run.lesson.steps))
+
     def _show_course(self) -> None:
         self._actions["welcome"].trigger()
 
@@ -413,6 +427,7 @@ class LessonPanel(View):
         self._show_sliders(run)
         self._show_operations(run)
         self._show_case(run)
+        self._rules.follow(self._theme)
         # The question of a slide has no other steps, and a class needs no buttons on its projector.
         is_slide = self.lessons.audience.slide_text is not None
         is_bare = is_slide or self.lessons.source is None or self.lessons.audience.votes_elsewhere
@@ -439,6 +454,7 @@ class LessonPanel(View):
         self.notice.setText(self.lessons.active.notice)
         if run is None:
             self.step_title.hide()
+            self.part_link.hide()
             self._page.show_without_lesson()
             return
         self._show_head(run)
@@ -550,7 +566,10 @@ class LessonPanel(View):
         )
         has_other_title = self.lessons.audience.slide_text or (item and item.is_question)
         self.step_title.setVisible(bool(self.step_title.text()) and not has_other_title)
-        self._segments.show_steps([step.title for step in lesson.steps], run.number, done)
+        titles, part = [step.title for step in lesson.steps], part_with(lesson.parts, run.number)
+        self._segments.show_steps(titles, run.number, done, part)
+        self.part_link.setText(part_label(lesson.parts, run.number))
+        self.part_link.setHidden(self._segments.isHidden() or len(lesson.parts) == 1)
 
     def _show_buttons(self, run: LessonRun) -> None:
         """Update the buttons below the step, and keep the keyboard focus off those that are disabled."""
@@ -583,6 +602,7 @@ class LessonPanel(View):
             can_put_off=bool(item and item.can_put_off),
             can_finish=self.lessons.can_finish,
             is_closing=self.lessons.is_closing,
+            next_part=self.lessons.next_part,
         )
         if item and is_page and not self.lessons.is_closing:
             self.buttons.back.setEnabled(run.number > item.steps[0])

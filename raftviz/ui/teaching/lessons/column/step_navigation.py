@@ -92,6 +92,7 @@ class StepButtons(QWidget):
         can_put_off: bool = False,
         can_finish: bool = False,
         is_closing: bool = False,
+        next_part: str = "",
     ) -> None:
         """Show the buttons that the current step needs, such as “Hint” if the step has hints.
 
@@ -123,7 +124,7 @@ class StepButtons(QWidget):
         if run.lesson.is_challenge and step.is_done:
             self.hint.hide()
         self.later.setVisible(can_put_off and step.question is not None)
-        self._on_text = "Next"
+        self._on_text = f"Start {next_part}" if next_part else "Next"
         if play or series:
             self._on_text = play or series
         elif can_finish:
@@ -189,14 +190,14 @@ _HEIGHT = 6
 
 
 class StepIndicator(QWidget):
-    """A row with a bar for each step of a lesson. A click on a bar opens the step."""
+    """A row with a bar for each step of a lesson, or of its current part. A click on a bar opens the step."""
 
     def __init__(self, go: Callable[[int], object]) -> None:
         super().__init__()
         self._go = go
         self._theme: Theme = LIGHT
         self._titles: list[str] = []
-        self._at = 0
+        self._at, self._part = 0, range(0)
         self._done: set[int] = set()
         self.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.setAccessibleName("Lesson steps")
@@ -212,23 +213,25 @@ class StepIndicator(QWidget):
         self._theme = theme
         self.update()
 
-    def show_steps(self, titles: list[str], at: int, done: set[int]) -> None:
+    def show_steps(self, titles: list[str], at: int, done: set[int], part: range) -> None:
         """Show the steps of a lesson.
 
         ``at`` is the number of the current step. ``done`` contains the numbers of the finished steps.
         """
-        self._titles, self._at, self._done = titles, at, done
-        set_description(self, f"Step {at + 1} of {len(titles)}: {titles[at]}")
+        self._titles, self._at, self._done, self._part = titles, at, done, part
+        set_description(self, f"Step {at - part.start + 1} of {len(part)}: {titles[at]}")
         self.update()
 
     def _box(self, number: int) -> QRectF:
-        pitch = self.width() / max(1, len(self._titles))
-        return QRectF(number * pitch, (self.height() - _HEIGHT) / 2, pitch - 6, _HEIGHT)
+        pitch = self.width() / max(1, len(self._part))
+        return QRectF(
+            self._part.index(number) * pitch, (self.height() - _HEIGHT) / 2, pitch - 6, _HEIGHT
+        )
 
     def step_at(self, where: QPointF) -> int | None:
         """Return the number of the step whose bar is at this position. If there is no bar, return None."""
-        number = int(where.x() / (self.width() / max(1, len(self._titles))))
-        return number if 0 <= number < len(self._titles) else None
+        number = self._part.start + int(where.x() / (self.width() / max(1, len(self._part))))
+        return number if number in self._part else None
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
@@ -237,7 +240,7 @@ class StepIndicator(QWidget):
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(Qt.PenStyle.NoPen)
-            for number in range(len(self._titles)):
+            for number in self._part:
                 box = self._box(number)
                 if number == self._at:
                     box.adjust(0, -2, 0, 2)

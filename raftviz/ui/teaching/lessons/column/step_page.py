@@ -24,6 +24,7 @@ from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.cards.boxes import LARGE_EXPLANATION, QuestionCard, TaskCard
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard
+from raftviz.ui.teaching.lessons.cards.figure_lines import RanLinesCard
 from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.cards.proof_card import ProofCard
 from raftviz.ui.teaching.lessons.cards.result_card import ResultCard
@@ -208,7 +209,10 @@ class StepPage(StepArea):
                 line.set_stale_links(stale if may_return else stale | line.stale_links)
 
     def _fit_explanations(self) -> None:
-        """If the page would scroll, give its large explanations the size of other prose."""
+        """If the page would scroll, show fewer lines of Figure 2, and then give large explanations the usual size."""
+        page = self.widget()
+        if page and (ran := page.findChild(RanLinesCard)) and self.room_for(None).height() < 0:
+            ran.shorten()
         if self._lessons.audience.is_enlarged or self.room_for(None).height() >= 0:
             return
         for label in self.findChildren(QLabel, LARGE_EXPLANATION):
@@ -268,6 +272,7 @@ class StepPage(StepArea):
             (self._lessons.fixes.trials, self._lessons.fixes.player, self._lessons.fixes.fault),
             run.reveals.approached is None,
             self.widgets.task_note,
+            self._lessons.rules_cover_stage,
             self._lessons.tasks.result,
             run.progress.poll.first,
             self._lessons.audience.votes_elsewhere,

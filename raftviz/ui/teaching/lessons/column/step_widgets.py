@@ -33,6 +33,7 @@ from raftviz.teaching.lessons.running.slider_goals import meets_goal
 from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.teaching.lessons.running.task_status import stopwatch_text
+from raftviz.teaching.lessons.running.taught_lines import lines_after_answer
 from raftviz.teaching.slides.slide_text import SlideText
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.session.controller import SessionController
@@ -64,6 +65,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
     linked_label,
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
+from raftviz.ui.teaching.lessons.cards.figure_lines import FigureExcerpt, RanLinesCard
 from raftviz.ui.teaching.lessons.cards.fix_cards import TrialCard, fix_cards, slide_rules_card
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
@@ -85,6 +87,8 @@ from raftviz.ui.teaching.lessons.questions.question_card import (
 )
 
 RETURNED = "We reset the cluster for this part, so it may not be the way you left it."
+
+GOOD_PLACE_TO_STOP = "This is a good place to stop. raftviz keeps your place."
 
 EVENT_LABEL = "last-event"
 """The name of the label in which a slide shows the sentence about the last event."""
@@ -312,7 +316,18 @@ class StepWidgets:
         widgets += proof_cards(run, self._lessons, self.theme)
         if run.lesson.rules is not None and not (run.is_finished or run.lesson.lists_moves):
             widgets.append(RulesCard(run.lesson.rules))
-        return [*widgets, *self._footnotes(run)]
+        return [*widgets, *self._figure_lines(run), *self._footnotes(run)]
+
+    def _figure_lines(self, run: LessonRun) -> Iterator[QWidget]:
+        """Yield the lines behind an answer, and those of a finished step. The former could answer graded questions."""
+        lessons, step, show = self._lessons, run.current, self._lessons.side_trips.show_rule
+        is_graded = lessons.is_homework or lessons.active.stakes.is_open_homework(run.lesson)
+        if not (is_graded or lessons.side_trips.player) and (ran := lines_after_answer(run)):
+            yield RanLinesCard(ran, run.session.moment, self.theme, show)
+        if step.is_done and step.step.rule_ids and not lessons.rules_cover_stage:
+            yield FigureExcerpt(step.step.rule_ids, self.theme, show)
+        if step.is_done and lessons.next_part:
+            yield text_label(GOOD_PLACE_TO_STOP, tone="accent", scale=READING_SCALE)
 
     def _add_move_cards(self, run: LessonRun, widgets: list[QWidget]) -> None:
         """Put the wrong rule at the top, and the moves with their result below the task."""

@@ -10,6 +10,7 @@ from PySide6.QtCore import QObject, Signal
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import lesson_path
+from raftviz.teaching.lessons.model.parts import part_number
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.parsing.outline import LessonSummary
 from raftviz.teaching.lessons.progress.course import Course, CourseItem, all_summaries
@@ -385,6 +386,22 @@ class LessonController(QObject):
         from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointerOutline
 
         return PointerOutline(self._context.get(Stage))
+
+    @property
+    def rules_cover_stage(self) -> bool:
+        """Whether the step's lines of Figure 2 stand in place of the cluster. With all tools, they're in the text."""
+        run = self.run
+        has_room = self.active.view.is_focused and not self.audience.slide_text
+        return bool(run and run.current.step.shows_only_rules and has_room)
+
+    @property
+    def next_part(self) -> str:
+        """If the step ends a part, the number and the title of the next one. Homework has no place to stop."""
+        run = self.run
+        if run is None or self.homework_item or run.number + 1 == len(run.lesson.steps):
+            return ""
+        title = run.lesson.steps[run.number + 1].part_title
+        return title and f"part {part_number(run.lesson.parts, run.number + 1)}: {title}"
 
     def follow_link(self, link: str) -> None:
         """Open what a link in a lesson leads to, such as an entry of the glossary."""

@@ -238,7 +238,7 @@ class SideTrips(QObject):
             self.changed.emit()
 
     def show_rule(self, change: str) -> None:
-        """Show a changed rule on the page *Figure 2*."""
+        """Show a line or a changed rule on the page *Figure 2*."""
         self._context.show_in_panel(PanelId.RULES, change)
 
     def close(self) -> None:

@@ -29,7 +29,7 @@ from raftviz.teaching.lessons.model.blocks import (
 from raftviz.teaching.lessons.model.final_test_numbers import MAX_NUMBER, number_of_test
 from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep, uses_cluster
-from raftviz.teaching.lessons.model.paper_text import on_paper
+from raftviz.teaching.lessons.model.paper_text import on_paper, rules_on_paper
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.answers import answer_prose, correct_words
 from raftviz.teaching.lessons.running.attacks import solution_attack
@@ -247,6 +247,11 @@ class _Composer:
                 sheet += self._new_picture([moment])
             else:
                 self.solutions.add(f"<p>{picture_html(moment)}</p>")
+        rules = "".join(block_html(block, lesson) for block in rules_on_paper(step))
+        if public and not (step.has_work or step.fix):
+            sheet += rules
+        else:
+            self.solutions.add(rules)
         self._add_to_sheets(sheet)
         if self.solutions.heading:  # The step has added nothing to the solutions.
             self.solutions.heading = earlier

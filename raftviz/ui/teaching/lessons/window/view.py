@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QBoxLayout, QWidget
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import Picked
 from raftviz.teaching.lessons.model import step_needs
+from raftviz.teaching.lessons.model.parts import part_label, part_with
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
 from raftviz.teaching.lessons.running import attention
 from raftviz.teaching.lessons.running.hidden_variants import is_bug_hunt
@@ -137,6 +138,9 @@ class LessonView(QObject):
         lesson, step, item = run.lesson, run.current.step, self._lessons.homework_item
         number = lesson_numbers().get(lesson.name)
         title = f"{number} · {lesson.title}" if number else lesson.title
+        if part := part_label(lesson.parts, run.number):
+            name = lesson.steps[part_with(lesson.parts, run.number).start].part_title
+            title += f" · {part}: {name}" if name else f" · {part}"
         self.bar.title.show_text(item.title if item and run.number in item.steps else title)
         self.bar.course.setText(self._lessons.up_text)
         if self._divided_for != (start := (step.line, run.current.student_start)):
