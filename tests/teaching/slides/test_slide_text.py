@@ -57,3 +57,9 @@ def test_a_short_text_stands_where_a_later_long_text_will_stand(tmp_path: Path) 
 def test_a_sentence_about_a_button_is_omitted(tmp_path: Path) -> None:
     text = "Three servers run. [“Crash”](button:S1 Crash) stops one. All are followers."
     assert texts_of(tmp_path, text)[0].given_caption == "Three servers run. All are followers."
+
+
+def test_the_lines_of_figure_2_come_with_the_last_stop(tmp_path: Path) -> None:
+    first, last = texts_of(tmp_path, "Three servers run.\n```{rules}\nwin\n```")
+    assert "Win only with a majority" not in str(first)
+    assert "Win only with a majority" in last.blocks[-1].text

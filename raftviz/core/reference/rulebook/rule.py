@@ -88,6 +88,12 @@ class Rule:
         return self if self.teaches_implied else attrs.evolve(self, implied="")
 
     @property
+    def paragraphs(self) -> list[str]:
+        """The texts below the title, with backticks: the detail, each field, and what's implied."""
+        fields = (f"{name} is {meaning}." for name, meaning in self.fields.items())
+        return [*filter(None, (self.detail, *fields, self.implied))]
+
+    @property
     def statement(self) -> str:
         """The title and the detail, without what's only implied."""
         return f"{self.title}. {self.detail}".strip().replace("`", "")
@@ -100,9 +106,7 @@ class Rule:
     @property
     def body(self) -> str:
         """The plain sentences that follow the title."""
-        fields = (f"{name} is {meaning}." for name, meaning in self.fields.items())
-        parts = self.detail, *fields, self.implied
-        return " ".join(filter(None, parts)).replace("`", "")
+        return " ".join(self.paragraphs).replace("`", "")
 
     def text_for(self, secrecy: Secrecy) -> str:
         """Return the whole rule, or only its title while a lesson hasn't introduced some of Raft's ideas."""

@@ -222,7 +222,6 @@ _LEADERS = (
         implied="Take the highest such N. Your own log counts toward the majority. Look again whenever a `matchIndex` "
         "rises or you've saved an entry.",
         lesson="replicating-a-command",
-        teaches_implied=True,
     ),
     Rule(
         "own-term-only",

@@ -38,9 +38,6 @@ from raftviz.tools.experiments.studies import SliderStudy
 
 AnyBlock = TypeVar("AnyBlock", bound=Block)
 
-_RULES_IN_TEXT = 2
-"""This many lines of Figure 2 fit below the text of a summary."""
-
 
 def uses_cluster(block: Block) -> bool:
     """Return whether a block is a task, a question or a ``{play}`` about the lesson's own cluster."""
@@ -110,9 +107,9 @@ class LessonStep:
 
     @property
     def shows_only_rules(self) -> bool:
-        """Whether the step's lines of Figure 2 need the cluster's room, and nothing else in the step does."""
+        """Whether the step's lines of Figure 2 replace the cluster, because nothing in the step needs it."""
         needs_stage = bool(self.study or self.diagrams) or not is_timeless(self.blocks)
-        return len(self.rule_ids) > _RULES_IN_TEXT and not needs_stage
+        return bool(self.rule_ids) and not needs_stage
 
     @property
     def tasks(self) -> list[Task]:

@@ -1,7 +1,5 @@
 """The texts of a lesson for handouts, slides and pages. Only the author's marks change them."""
 
-from collections.abc import Iterator
-
 from raftviz.core.reference.rulebook import CHAPTERS, Rule
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, Prose, Task
 from raftviz.teaching.lessons.model.fixes import Fix
@@ -27,18 +25,16 @@ def on_paper(block: Block) -> str:
 
 def rules_on_paper(step: LessonStep) -> tuple[Prose, ...]:
     """Return the lines of a step's ``{rules}`` as one text, or nothing. It follows the step's blocks."""
-    lines = []
+    lines: list[str] = []
     for chapter in CHAPTERS:
         if rules := [rule.for_beginners for rule in chapter.rules if rule.id in step.rule_ids]:
-            lines += "", f"*{chapter.title}*", "", *(row for rule in rules for row in _item(rule))
+            lines += "", f"*{chapter.title}*", "", *map(_item, rules)
     return (Prose(step.line, "\n".join((RULES_HEADING, *lines))),) if lines else ()
 
 
-def _item(rule: Rule) -> Iterator[str]:
+def _item(rule: Rule) -> str:
     title = f"Step {rule.number}: {rule.title}" if rule.number else rule.title
-    implied = rule.implied and f"*Implied:* {rule.implied}"
-    yield " ".join(filter(None, (f"- **{title}.**", rule.detail, implied)))
-    yield from (f"  - {field}: {meaning}" for field, meaning in rule.fields.items())
+    return " ".join((f"- **{title}.**", *rule.paragraphs))
 
 
 def slide_question(question: Question) -> str:

@@ -9,7 +9,7 @@ from raftviz.core.explain.trace.hidden_lines import shown_lines
 from raftviz.core.explain.trace.line import Mark, TraceLine
 from raftviz.core.explain.trace.step_trace import DEFINED_BY, StepTrace, step_trace
 from raftviz.core.reference.rule_links import rule_at
-from raftviz.core.reference.rulebook import RULES
+from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox
 from raftviz.core.sim.needs import Need, spaced
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.parts import part_with
@@ -108,7 +108,9 @@ def _taught_rules(run: LessonRun) -> set[str]:
     """Return the lines of earlier lessons, and those that this one has listed or linked so far."""
     lesson, numbers = run.lesson, lesson_numbers()
     number = numbers.get(lesson.name, 0)
-    taught = {rule.id for rule in RULES.values() if numbers.get(rule.lesson, inf) < number}
+    # A line beyond the figure names a related lesson, which may not teach it.
+    figure = (rule for rule in RULES.values() if CHAPTER_OF[rule.id].box is not FigureBox.BEYOND)
+    taught = {rule.id for rule in figure if numbers.get(rule.lesson, inf) < number}
     taught.update(_linked_rules(run), *(step.rule_ids for step in lesson.steps[: run.number]))
     fixes = (step.fix for step in lesson.steps[run.number :] if step.fix)
     changes = (change for fix in fixes for option in fix.options for change in option.changes)

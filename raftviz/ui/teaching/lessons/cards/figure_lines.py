@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QBoxLayout, QWidget
 
 from raftviz.core.explain.trace.line import TraceLine
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox, Rule
+from raftviz.core.reference.rulebook.rule import ADDED_MARK
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.model.paper_text import RULES_HEADING
 from raftviz.teaching.lessons.running.taught_lines import AnswerLines
@@ -18,12 +19,22 @@ from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.labels import READING_SCALE, LinkLabel, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.panels.rules.boxes import BoxView
-from raftviz.ui.panels.rules.rich_buttons import LineButton
+from raftviz.ui.panels.rules.rich_buttons import LineButton, with_identifiers
 from raftviz.ui.panels.rules.trace_html import lines_html, place_width, style_sheet
 from raftviz.ui.teaching.lessons.cards.boxes import StepCard
 
 _FOR_TWO_COLUMNS = 560
 """The width in pixels from which boxes stand side by side, at the normal text size."""
+
+
+class _BriefLine(LineButton):
+    """A line for a narrow box. It has no section, no table, and no room for a mark."""
+
+    def _html(self) -> str:
+        rule = self._rule
+        mark = f' <span class="muted">({ADDED_MARK})</span>' if rule.is_added else ""
+        title = f'<p class="first" style="margin-right: 16px"><b>{with_identifiers(rule.title)}</b>{mark}</p>'
+        return title + "".join(f"<p>{with_identifiers(text)}</p>" for text in rule.paragraphs)
 
 
 class FigureExcerpt(QWidget):
@@ -52,7 +63,7 @@ class FigureExcerpt(QWidget):
         column_layout(self, heading, self._row, margins=0, spacing=6)
 
     def _line(self, rule: Rule) -> LineButton:
-        button = LineButton(rule.for_beginners, self._theme)
+        button = _BriefLine(rule.for_beginners, self._theme)
         button.setCheckable(False)
         button.setToolTip("Show this line in Figure 2.")
         button.clicked.connect(partial(self._show, rule.id))
@@ -74,7 +85,8 @@ class RanLinesCard(StepCard):
         self, ran: AnswerLines, moment: Moment, theme: Theme, show: Callable[[str], object]
     ) -> None:
         self.lines = LinkLabel(wordWrap=True)
-        super().__init__(f"What {moment.naming.name(ran.server)} just ran in Figure 2", self.lines)
+        source = "" if CHAPTER_OF[ran.deciding.rule].box is FigureBox.BEYOND else " in Figure 2"
+        super().__init__(f"What {moment.naming.name(ran.server)} just ran{source}", self.lines)
         self.remove_box()
         self.column.setSpacing(2)
         self.setProperty(UNSPOKEN, "true")  # The verdict is what a screen reader announces.
