@@ -34,7 +34,7 @@ def test_a_definition_names_its_condition(word, condition) -> None:
     ("name", "title", "condition"),
     [
         ("partitions", "Summary", "not to replicate"),
-        ("repairing-a-follower", "Summary", "If the check fails"),
+        ("repairing-a-follower", "Summary: finding", "If the check fails"),
         ("why-raft-is-safe", "Vote first, store later", "own term"),
         ("snapshots", "Summary", "members"),
         ("changing-members", "Summary", "previous change"),

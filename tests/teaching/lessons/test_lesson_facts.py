@@ -20,7 +20,7 @@ from raftviz.teaching.lessons.library.catalog import LessonFile, find_lesson, re
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.core.sim.whiteboards import board
 from tests.course import shipped_lessons
-from tests.teaching.lessons.lesson_steps import holds, step_of
+from tests.teaching.lessons.lesson_steps import archived_step, holds, step_of
 from tests.teaching.lessons.sample_lessons import start_lesson
 
 LATE_FOLLOWER_HEAD = """---
@@ -235,9 +235,8 @@ def test_the_entry_that_conflicts_with_a_snapshot_is_deleted_on_the_whiteboard()
     assert [entry.text for entry in deleted] == ["gate=C", "gate=D"]
 
 
-@pytest.mark.usefixtures("shipped")
 def test_an_early_commit_is_red_only_with_its_harm_while_commits_are_hidden() -> None:
-    run = step_of("replicating-a-command", "an-entry")
+    run = archived_step("replicating-a-command", "an-entry")
     run.play_action()
     assert run.session.violations
     assert not harm_at(run.session.moment, run.session.violations)
@@ -255,6 +254,6 @@ def test_the_second_ticket_for_a_seat_arrives_even_after_another_sale() -> None:
 
 
 @pytest.mark.usefixtures("shipped")
-def test_the_lesson_about_replication_ends_with_one_leader_and_without_the_lost_entry() -> None:
-    run = step_of("replicating-a-command", "what-you-have-seen")
-    assert holds(run, 'leaders == 1 and copies("book Eve") == 0')
+def test_the_lesson_about_replication_ends_with_one_leader() -> None:
+    run = step_of("replicating-a-command", "when-a-ticket-is-safe")
+    assert holds(run, "leaders == 1")

@@ -1,11 +1,13 @@
 """The lessons about the log stay clear when a student leaves the path of the solution."""
 
+import pytest
+
 from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.sim.events import Delivered
 from raftviz.raft.messages import ClientResponse
 from raftviz.teaching.lessons.running.attempts import feedback_of
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.lesson_steps import holds, step_of
+from tests.teaching.lessons.lesson_steps import step_of
 from tests.teaching.lessons.running.wanderer import make_move
 
 
@@ -15,20 +17,37 @@ def play(run: LessonRun, moves: str) -> None:
 
 
 def test_a_new_leader_sends_a_ticket_only_to_its_own_passenger() -> None:
-    run = step_of("replicating-a-command", "lose-an-entry")
+    run = step_of("replicating-a-command", "try-your-attack-again")
     start = run.session.count
-    play(run, "restart S3; restart S4; restart S5; elect S3 with S4 S5")
+    play(run, "restart S3; elect S3 with S4 S5")
     play(run, 'request "book Fay" to S3 from C6; copy S3 -> S1 S2 S4 S5')
     events = (run.session.branch[number].event for number in range(start, run.session.count))
     messages = [event.flight.message for event in events if isinstance(event, Delivered)]
     results = [message.result for message in messages if isinstance(message, ClientResponse)]
-    assert [result for result in results if result] == ["seat 5"]
+    assert [result for result in results if result] == ["seat 6"]
 
 
-def test_the_lesson_says_why_an_entry_survives_a_heartbeat() -> None:
-    run = step_of("repairing-a-follower", "break-it-yourself")
-    play(run, 'request "book Ian" to S1 from C5; elect S2 with S3 S4; copy S2 -> S1')
-    assert holds(run, 'has(S1, "book Ian")')
+@pytest.mark.parametrize(
+    ("step", "moves", "words"),
+    [
+        ("give-dan-s-seat-away", "restart S5; copy S1 -> S5", "the same bug"),
+        ("guess-too-high", "elect S2 with S3 S4", "only a leader"),
+        ("tidy-away-bob-s-booking", "release AppendEntries S1 -> S2", "before Bob had a ticket"),
+        ("tidy-away-bob-s-booking", "copy S1 -> S4", "doesn't depend on your copy"),
+        ("bring-dan-back", "copy S3 -> S1", "the last copy"),
+        ("bring-dan-back", "copy S3 -> S4", "has committed"),
+    ],
+)
+def test_the_lesson_about_repairs_says_why_an_attempt_fails(step, moves, words) -> None:
+    run = step_of("repairing-a-follower", step)
+    play(run, moves)
     feedback = feedback_of(run, None)
     assert feedback is not None
-    assert "even after a heartbeat" in feedback.sentence
+    assert words in feedback.sentence
+
+
+def test_a_seat_can_be_sold_twice_after_crashing_the_leader() -> None:
+    run = step_of("replicating-a-command", "sell-bob-s-seat-twice")
+    play(run, 'request "book Bob" to S1 from C2; crash S1; elect S2 with S3 S4 S5')
+    play(run, 'request "book Cy" to S2 from C3')
+    assert run.current.is_done

@@ -14,7 +14,7 @@ from raftviz.teaching.lessons.running.trials import action_of, solution_of
 from raftviz.teaching.puzzles import kinds
 from raftviz.teaching.puzzles.puzzle import draw_puzzle
 from tests.course import shipped_lessons
-from tests.teaching.lessons.lesson_steps import step_of
+from tests.teaching.lessons.lesson_steps import archived_step
 from tests.teaching.lessons.running import wanderer
 from tests.teaching.lessons.running.sample_tasks import BOARD, LOSE
 from tests.teaching.lessons.running.wanderer import forecast_of, make_move
@@ -84,7 +84,7 @@ def test_a_lesson_says_why_its_task_is_lost():
 
 
 def test_the_reason_for_a_loss_names_a_booking_by_its_passenger():
-    run = step_of("replicating-a-command", "lose-an-entry")
+    run = archived_step("replicating-a-command", "lose-an-entry")
     assert result_after(run, Restart(3), Copy(1, (3,))) == TaskResult(
         "lost",
         "You can't finish the task from here: a server without Eve's booking can't win anymore.",
@@ -92,7 +92,7 @@ def test_the_reason_for_a_loss_names_a_booking_by_its_passenger():
 
 
 def test_a_passenger_who_asks_again_can_replace_her_own_entry():
-    run = step_of("replicating-a-command", "lose-an-entry")
+    run = archived_step("replicating-a-command", "lose-an-entry")
     retry = act_from_text("wake C5 to S3", 5)
     for move in (*map(Restart, (3, 4, 5)), Elect(3, (4, 5)), retry, Copy(3, (1,))):
         make_move(run, move)

@@ -10,7 +10,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.clients import client_state
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import board
-from tests.teaching.lessons.lesson_steps import step_of
+from tests.teaching.lessons.lesson_steps import archived_step
 
 BOOKED = 'elect S1 with S2; request "book Ann" to S1'
 SOLD = f"{BOOKED}; copy S1 -> S2"
@@ -103,9 +103,8 @@ def test_a_ticket_stays_whole_if_one_server_deletes_its_applied_copy():
 
 
 @pytest.mark.parametrize(("step", "is_shown"), [("an-entry", True), ("followers-crash", False)])
-@pytest.mark.usefixtures("shipped")
 def test_a_step_that_hides_commits_for_a_question_shows_no_passenger(step, is_shown):
-    run = step_of("replicating-a-command", step)
+    run = archived_step("replicating-a-command", step)
     run.play_action()
     assert any(not client.is_idle for client in stage_state(run.session.moment).clients) == is_shown
 
@@ -121,9 +120,8 @@ def test_served_passengers_leave_the_row_for_the_seat_map():
     assert [client.name for client in clients if not client.has_left] == []
 
 
-@pytest.mark.usefixtures("shipped")
 def test_a_torn_ticket_stands_among_the_others_although_commits_are_hidden():
-    run = step_of("replicating-a-command", "an-entry")
+    run = archived_step("replicating-a-command", "an-entry")
     run.solve(run.current.step)
     state = stage_state(run.session.moment, run.session.violations)
     assert [ticket.passenger for ticket in logs_table(state, NO_SUBJECT).receipts] == ["Ann", "Bob"]

@@ -313,7 +313,9 @@ def test_a_task_that_breaks_raft_names_the_rule_unless_the_bug_is_hidden(
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("shipped")
-@pytest.mark.parametrize(("step", "is_named"), [("an-entry", False), ("the-commit-index", True)])
+@pytest.mark.parametrize(
+    ("step", "is_named"), [("sell-bob-s-seat-twice", False), ("how-far-can-you-commit", True)]
+)
 def test_no_rule_is_named_before_a_fix_asks_for_it(
     person: Person, step: str, is_named: bool
 ) -> None:

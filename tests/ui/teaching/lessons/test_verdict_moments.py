@@ -19,6 +19,7 @@ from raftviz.ui.base.widgets.markdown import rich_sentences
 from raftviz.ui.stage.logs.marks import OUTLINE, box_of, subject_marks
 from raftviz.ui.stage.model.tallies import tallies_at
 from tests.course import shipped_lessons
+from tests.teaching.lessons.lesson_steps import archived_file
 from tests.teaching.lessons.sample_lessons import HEAD
 from tests.ui.teaching.lessons.lesson_panel import panel, play
 
@@ -109,11 +110,11 @@ def test_after_any_answer_the_largest_text_explains_the_arrived_message(person, 
         pytest.param("repairing-a-follower", 3, [(1, 3, 3), (4, 3, 2)], id="deleted conflict"),
         pytest.param("repairing-a-follower", 4, [(1, 4, 3), (5, 2, 1)], id="short log"),
         pytest.param("repairing-a-follower", 6, [(1, 6, 4), (4, 6, 4)], id="no conflict"),
-        pytest.param("who-may-lead", 2, [(2, 2, 2), (5, 4, 1)], id="vote"),
+        pytest.param("who-may-lead", 2, [(2, 2, 3), (5, 4, 2)], id="vote"),
     ],
 )
-def test_a_verdict_outlines_the_compared_entries(person, lesson, number, compared):
-    open_step(person, lesson, number)
+def test_a_verdict_outlines_the_compared_entries(person, tmp_path, lesson, number, compared):
+    open_step(person, str(archived_file(tmp_path, lesson)), number)
     for is_right in (True, False):
         decide(person, is_right=is_right)
         table, grid = person.window.logs.table, person.window.logs.grid

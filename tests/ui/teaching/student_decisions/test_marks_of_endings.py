@@ -1,20 +1,23 @@
 """The diagrams after a wrong answer show what has decided, and who has suffered the harm."""
 
+from pathlib import Path
+
 import pytest
 
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import NEVER
+from raftviz.teaching.lessons.library.catalog import read_listed_file
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from tests.course import shipped_lessons
+from tests.teaching.lessons.lesson_steps import archived_file
 from tests.ui.stories.shipped_endings import stories_of_lessons
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
 
-def last_wrong_scope(lesson: str) -> DiagramScope:
-    *_, (_, story) = stories_of_lessons(it for it in shipped_lessons() if it.name == lesson)
+def last_wrong_scope(path: Path) -> DiagramScope:
+    *_, (_, story) = stories_of_lessons([read_listed_file(path)])
     return story.endings[0].scope
 
 
@@ -40,16 +43,16 @@ def test_a_request_to_a_server_that_has_not_won_is_refused():
 
 
 @pytest.mark.long
-def test_only_the_servers_that_have_executed_rival_entries_have_red_tiles():
-    scope = last_wrong_scope("replicating-a-command")
+def test_only_the_servers_that_have_executed_rival_entries_have_red_tiles(tmp_path):
+    scope = last_wrong_scope(archived_file(tmp_path, "replicating-a-command"))
     marks = DiagramDraft(scope).marks
     red = {mark.lane for mark in marks for sign in mark.signs if sign.harmed_at < NEVER}
     assert red | {server for server, _ in scope.harm.tiles} == {2, 3}
 
 
 @pytest.mark.long
-def test_an_early_joint_commit_tells_both_counts_before_the_entry_that_it_causes():
-    scope = last_wrong_scope("changing-members")
+def test_an_early_joint_commit_tells_both_counts_before_the_entry_that_it_causes(tmp_path):
+    scope = last_wrong_scope(archived_file(tmp_path, "changing-members"))
     mark = next(mark for mark in DiagramDraft(scope).marks if mark.number == scope.focus)
     assert mark.notes[-1].text == "1 old and 3 new copies, needs 2 old and 3 new"
     assert [sign.form for sign in mark.signs] == ["symbol", "tile"]

@@ -17,6 +17,7 @@ from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from raftviz.ui.teaching.student_decisions.cards import VerdictCard
 from raftviz.ui.teaching.student_decisions.consequence_view import ConsequenceView
 from raftviz.ui.teaching.student_decisions.missing_rule import MissingRule
+from tests.teaching.lessons.lesson_steps import archived_file
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.handouts.handout_html import handout
@@ -53,8 +54,8 @@ def test_a_student_makes_three_decisions_in_a_row(window):
     assert window.lessons.run.is_finished
 
 
-def test_the_card_does_not_repeat_the_message_that_the_whiteboard_shows(window):
-    window.lessons.open("repairing-a-follower")
+def test_the_card_does_not_repeat_the_message_that_the_whiteboard_shows(window, tmp_path):
+    window.lessons.open(str(archived_file(tmp_path, "repairing-a-follower")))
     window.lessons.steps.begin_at(1)
     assert shown(window, DecideCard).form.description.isHidden()
 
@@ -92,8 +93,8 @@ def test_no_verdict_stands_beside_a_message_in_flight(window, answer):
     assert shown(window, VerdictCard) is None
 
 
-def test_next_does_not_pass_a_verdict_that_has_not_appeared(window):
-    window.lessons.open("repairing-a-follower")
+def test_next_does_not_pass_a_verdict_that_has_not_appeared(window, tmp_path):
+    window.lessons.open(str(archived_file(tmp_path, "repairing-a-follower")))
     window.lessons.steps.begin_at(1)
     give_answer(window, NO)
     window.panels["lessons"].view.buttons.on.click()
@@ -210,24 +211,22 @@ def test_the_endings_show_each_response_to_a_client(window):
 
 
 @pytest.mark.long
-@pytest.mark.usefixtures("shipped")
-def test_an_ending_marks_only_servers_that_it_names(window):
-    endings = endings_of(window, "replicating-a-command", 7, 3)
+def test_an_ending_marks_only_servers_that_it_names(window, tmp_path):
+    endings = endings_of(window, str(archived_file(tmp_path, "replicating-a-command")), 7, 3)
     assert endings.yours.table.harm.tiles == {(3, 3)}
 
 
 @pytest.mark.long
-@pytest.mark.usefixtures("shipped")
-def test_a_needless_deletion_ends_before_the_leader_repairs_it(window):
-    endings = endings_of(window, "repairing-a-follower", 4, 1)
+def test_a_needless_deletion_ends_before_the_leader_repairs_it(window, tmp_path):
+    endings = endings_of(window, str(archived_file(tmp_path, "repairing-a-follower")), 4, 1)
     sides = endings.yours, endings.rafts
     assert [side.table.rows[3].body.log.last_index for side in sides] == [0, 5]
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("way_out", ["lesson-next", "lesson-back", "lesson-reset", "home"])
-def test_the_stage_takes_the_answer_after_the_endings_were_left(window, qtbot, way_out):
-    window.lessons.open("repairing-a-follower")
+def test_the_stage_takes_the_answer_after_the_endings_were_left(window, qtbot, tmp_path, way_out):
+    window.lessons.open(str(archived_file(tmp_path, "repairing-a-follower")))
     window.lessons.steps.begin_at(3)
     compare_endings(window, window.lessons.run.current.question.decision.answers[-1])
     if way_out == "home":
