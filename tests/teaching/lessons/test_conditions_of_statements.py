@@ -36,7 +36,7 @@ def test_a_definition_names_its_condition(word, condition) -> None:
         ("partitions", "Summary", "not to replicate"),
         ("repairing-a-follower", "Summary: finding", "If the check fails"),
         ("why-raft-is-safe", "Vote first, store later", "own term"),
-        ("snapshots", "Summary", "members"),
+        ("snapshots", "Summary {", "members"),
         ("changing-members", "Summary", "previous change"),
         ("changing-members-and-leaders", "The missing rule", "single-server"),
     ],

@@ -227,12 +227,12 @@ def test_a_link_follows_its_step_into_the_lesson_that_has_it(step: str, title: s
 
 @pytest.mark.slow
 def test_the_entry_that_conflicts_with_a_snapshot_is_deleted_on_the_whiteboard() -> None:
-    run = step_of("snapshots", "a-snapshot-meets-a-conflict")
-    before = run.session.moment.state.hosts[1].server
-    run.solve(run.current.step)
-    deleted = deleted_entries(before, run.session.moment.state.hosts[1].server)
+    run = step_of("snapshots", "keep-the-rest-of-your-log")
+    servers = [run.session.moment.state.hosts[3].server for _ in run.solving(run.current.step)]
+    before = max(servers, key=lambda server: server.log.last_index)
+    deleted = deleted_entries(before, run.session.moment.state.hosts[3].server)
     assert run.session.is_on_whiteboard
-    assert [entry.text for entry in deleted] == ["gate=C", "gate=D"]
+    assert [entry.text for entry in deleted] == ["gate=F", "gate=G"]
 
 
 def test_an_early_commit_is_red_only_with_its_harm_while_commits_are_hidden() -> None:

@@ -42,9 +42,16 @@ def click(window, name):
             "Retry > S3, S3 Heartbeat",
         ),
         (
-            "snapshots#a-gate-from-a-snapshot",
-            "S2 Copy to all, S2 … > snapshot, S1 Restart, S1 Snapshot from S2",
+            "snapshots#catch-up-without-the-entry",
+            "S1 Copy to all, Take a snapshot on S1, S3 Restart, S3 Snapshot from S1",
         ),
+        ("snapshots#miss-a-gate-change", "S3 copy here, Take a snapshot on S3"),
+        (
+            "snapshots#back-to-gate-b",
+            "S3 Crash, S3 Restart, S1 Copy to all, Take a snapshot on S3, S3 Crash, S3 Restart",
+        ),
+        ("snapshots#a-late-snapshot", "S1 Copy to all, S1 Heartbeat, S3 Deliver"),
+        ("pre-vote-and-check-quorum#stop-the-sale-for-good", "S3 Crash"),
         (
             "changing-members#add-two-servers-at-once",
             "Play, S1 Time out, S2 Ask S2, S1 +, S1 Copy to all",
