@@ -108,10 +108,16 @@ def stories(body: str, option: int):
 def test_rafts_rule_survives_the_attack_on_each_wrong_rule():
     survived = trial(at_fix(), RAFTS).survived
     assert [(played.ending, played.violations) for _, played in survived] == [
-        ("This time S2 keeps its vote for S1.", []),
+        ("This time S2 refuses.", []),
         ("This time S1 refuses.", []),
-        ("This time S3 votes for S2.", []),
+        ("This time S2 votes for S3.", []),
     ]
+
+
+def test_the_sentence_of_a_survived_attack_is_true_of_its_last_picture():
+    story = stories(FORGETFUL, 2)[1]
+    assert story.cause == "This time S2 moves to term 2."
+    assert story.run.moment.state.hosts[2].server.current_term == 2
 
 
 def test_an_author_can_say_how_an_attack_fails_under_rafts_rule():

@@ -153,7 +153,7 @@ def _survived(fix: Fix, attack: Attack) -> Iterator[tuple[RuleOption, PlayedAtta
 def refutation_with_raft(option: RuleOption) -> PlayedAttack:
     """Repeat the run that beats a wrong rule under Raft's rule. Raises ScriptError unless it fails there.
 
-    The ending tells the first visible difference, because the run's own sentences describe the wrong rule.
+    The ending tells how the last picture differs, because the run's own sentences describe the wrong rule.
     """
     refuting, idea = refuting_run(option), option.idea
     repetition = repeat_with_raft(refuting.end, refuting.stops[0].count)
@@ -164,9 +164,7 @@ def refutation_with_raft(option: RuleOption) -> PlayedAttack:
             "for something that only this rule causes"
         )
         raise ScriptError(message, (idea or option).line, 1)
-    found = turn and raft_difference(
-        turn.before.changed.state, turn.after.changed.state, turn.after.raft
-    )
+    found = turn and raft_difference(turn.before.changed.state, refuting.end.state, run.end)
     clauses = [found.in_raft if found else NO_HARM]
     if served := sorted(_served(run) - _served(refuting)):
         clauses.append(f"{listed(served)} {'get tickets' if served[1:] else 'gets a ticket'}")
@@ -174,6 +172,7 @@ def refutation_with_raft(option: RuleOption) -> PlayedAttack:
 
 
 def _served(run: PlayedAttack) -> set[str]:
+    """Return the passengers who have got a ticket."""
     passengers = (passenger_of(receipt.command.text) for receipt in receipts_at(run.end))
     return {for_display(passenger) for passenger in passengers if passenger}
 

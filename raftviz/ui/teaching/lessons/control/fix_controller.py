@@ -107,7 +107,7 @@ class FixController(QObject):
             self._report(error)
             return
         self._run.passages.close()
-        self._chosen, self.fault = option, ""
+        self._chosen, self._has_held, self.fault = option, False, ""
         self.is_exploring = self._run.current.is_done and not trial.option.is_rafts
         self._stories = trial_stories(trial, self.trials.attack, self._run.session)
         self._play(0)
@@ -171,4 +171,4 @@ class FixController(QObject):
         if self._controller.session is self._resting:
             self._controller.leave_aside()
         self.trials, self._resting, self.fault = None, None, ""
-        self._stories, self._has_held, self.is_exploring = [], False, False
+        self._stories, self.is_exploring = [], False
