@@ -70,4 +70,5 @@ def test_a_copy_in_homework_reserves_clients_only_in_the_shipped_edition(removed
 @pytest.mark.usefixtures("shipped")
 def test_a_shipped_lesson_gives_a_new_passenger_the_next_client():
     moment = LessonRun(read_file(LESSONS / "course" / "04-split-votes.md")).session.moment
-    assert with_own_client(Request("book Kim"), moment).client == 2
+    # Ann has C1, and the lesson keeps C2 for Bob.
+    assert with_own_client(Request("book Kim"), moment).client == 3
