@@ -3,7 +3,7 @@
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from tests.ui.teaching.lessons.student import at_step
 
@@ -28,7 +28,7 @@ def click(window, name):
             center = QPoint(*map(round, offer.box.at(0.5, 0.5)))
             QTest.mouseClick(logs.viewport(), Qt.MouseButton.LeftButton, pos=center)
             return
-    buttons = window.findChildren(QPushButton)
+    buttons = window.findChildren(QAbstractButton)
     next(button for button in buttons if button.isVisible() and button.text() == name).click()
 
 
