@@ -87,11 +87,10 @@ class Rule:
         """The rule as a lesson's ``{rules}`` shows it."""
         return self if self.teaches_implied else attrs.evolve(self, implied="")
 
-    @property
-    def paragraphs(self) -> list[str]:
+    def paragraphs(self, implied_mark: str = "Implied: ") -> list[str]:
         """The texts below the title, with backticks: the detail, each field, and what's implied."""
         fields = (f"{name} is {meaning}." for name, meaning in self.fields.items())
-        return [*filter(None, (self.detail, *fields, self.implied))]
+        return [*filter(None, (self.detail, *fields, self.implied and implied_mark + self.implied))]
 
     @property
     def statement(self) -> str:
@@ -106,7 +105,7 @@ class Rule:
     @property
     def body(self) -> str:
         """The plain sentences that follow the title."""
-        return " ".join(self.paragraphs).replace("`", "")
+        return " ".join(self.paragraphs(implied_mark="")).replace("`", "")
 
     def text_for(self, secrecy: Secrecy) -> str:
         """Return the whole rule, or only its title while a lesson hasn't introduced some of Raft's ideas."""

@@ -34,7 +34,7 @@ def rules_on_paper(step: LessonStep) -> tuple[Prose, ...]:
 
 def _item(rule: Rule) -> str:
     title = f"Step {rule.number}: {rule.title}" if rule.number else rule.title
-    return " ".join((f"- **{title}.**", *rule.paragraphs))
+    return " ".join((f"- **{title}.**", *rule.paragraphs()))
 
 
 def slide_question(question: Question) -> str:

@@ -80,18 +80,20 @@ class CourseItem(NamedTuple):
         """Whether the student has finished the last step, even after skipping others."""
         return self.is_finished or self.ids.steps[-1] in self.progress.steps
 
-    @property
-    def _place(self) -> str:
-        """Where the lesson resumes, such as “step 4 of 10” or “part 2, step 1 of 6”."""
+    def _place(self, separator: str) -> str:
+        """Return where the lesson resumes, such as “step 4 of 10” or “part 2, step 1 of 6”."""
         parts = parts_from(self.part_starts, len(self.ids.steps))
         part = part_with(parts, self.step)
         step = f"step {self.step - part.start + 1} of {len(part)}"
-        return f"part {part_number(parts, self.step)}, {step}" if self.part_starts else step
+        return (
+            f"part {part_number(parts, self.step)}{separator}{step}" if self.part_starts else step
+        )
 
-    @property
-    def _parts(self) -> str:
-        """The beginning of a text about the length, if the lesson has several parts."""
-        return f"{len(self.part_starts) + 1} parts · " if self.part_starts else ""
+    def _with_parts(self, length: str, separator: str) -> str:
+        """Put the number of parts before a length, if the lesson has several."""
+        return (
+            f"{len(self.part_starts) + 1} parts{separator}{length}" if self.part_starts else length
+        )
 
     @property
     def result(self) -> str:
@@ -104,10 +106,10 @@ class CourseItem(NamedTuple):
         if self.is_finished:
             return "finished"
         if self.done:
-            return self._place
+            return self._place(",\n")
         if self.best_after:
             return f"optional; do\nlesson {self.best_after} first"
-        return "optional" if self.is_optional else f"{self._parts}{self.minutes} min"
+        return "optional" if self.is_optional else self._with_parts(f"{self.minutes} min", ",\n")
 
     @property
     def state(self) -> str:
@@ -120,10 +122,10 @@ class CourseItem(NamedTuple):
             return f"Finished · {right} of {asked} right on the first try" if right else "Finished"
         minutes = counted(ceil(self.minutes * (steps - self.step) / steps), "minute")
         if self.done:
-            return f"{self._place.capitalize()} · about {minutes} left"
+            return f"{self._place(', ').capitalize()} · about {minutes} left"
         if self.best_after:
             return f"Optional; do lesson {self.best_after} first · about {minutes}"
-        length = f"{self._parts}about {minutes}"
+        length = self._with_parts(f"about {minutes}", " · ")
         return f"Optional · {length}" if self.is_optional else length.capitalize()
 
     @property

@@ -203,10 +203,12 @@ class RulesView(View):
     # Requests of other features
 
     def look_at(self, thing: object) -> None:
-        """Show a change, a line, a box, or the changes of the server with this number."""
+        """Show a change, a line, a box, or the changes of the server with this number. A line's id also opens its code."""
         rule = str(thing)
         if isinstance(thing, FigureBox):
             self.sheet.reveal_box(thing)
+        elif isinstance(thing, Rule):
+            self.sheet.reveal(thing)
         elif isinstance(thing, int):
             self._server = thing
             self._replace(changes_of(self._context.controller.session.moment, thing))

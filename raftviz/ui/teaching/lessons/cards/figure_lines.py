@@ -34,14 +34,14 @@ class _BriefLine(LineButton):
         rule = self._rule
         mark = f' <span class="muted">({ADDED_MARK})</span>' if rule.is_added else ""
         title = f'<p class="first" style="margin-right: 16px"><b>{with_identifiers(rule.title)}</b>{mark}</p>'
-        return title + "".join(f"<p>{with_identifiers(text)}</p>" for text in rule.paragraphs)
+        return title + "".join(f"<p>{with_identifiers(text)}</p>" for text in rule.paragraphs())
 
 
 class FigureExcerpt(QWidget):
-    """Some lines in the figure's boxes. A click on a line calls ``show`` with its id."""
+    """Some lines in the figure's boxes. A click on a line calls ``show`` with its rule."""
 
     def __init__(
-        self, rule_ids: Sequence[str], theme: Theme, show: Callable[[str], object]
+        self, rule_ids: Sequence[str], theme: Theme, show: Callable[[Rule], object]
     ) -> None:
         super().__init__()
         self._theme, self._show = theme, show
@@ -66,7 +66,7 @@ class FigureExcerpt(QWidget):
         button = _BriefLine(rule.for_beginners, self._theme)
         button.setCheckable(False)
         button.setToolTip("Show this line in Figure 2.")
-        button.clicked.connect(partial(self._show, rule.id))
+        button.clicked.connect(partial(self._show, rule))
         button.stepped.connect(lambda step: self.focusNextPrevChild(step > 0))
         return button
 
@@ -79,10 +79,10 @@ class FigureExcerpt(QWidget):
 
 
 class RanLinesCard(StepCard):
-    """The lines behind an answer, as the trace shows them. A click on a title calls ``show`` with its id."""
+    """The lines behind an answer, as the trace shows them. A click on a title calls ``show`` with its rule."""
 
     def __init__(
-        self, ran: AnswerLines, moment: Moment, theme: Theme, show: Callable[[str], object]
+        self, ran: AnswerLines, moment: Moment, theme: Theme, show: Callable[[Rule], object]
     ) -> None:
         self.lines = LinkLabel(wordWrap=True)
         source = "" if CHAPTER_OF[ran.deciding.rule].box is FigureBox.BEYOND else " in Figure 2"
@@ -92,7 +92,7 @@ class RanLinesCard(StepCard):
         self.setProperty(UNSPOKEN, "true")  # The verdict is what a screen reader announces.
         self._deciding, self._moment, self._theme = ran.deciding, moment, theme
         self._show_lines(ran.lines)
-        self.lines.linkActivated.connect(show)
+        self.lines.linkActivated.connect(lambda rule_id: show(RULES[rule_id]))
 
     def shorten(self) -> None:
         """Keep only the deciding line."""

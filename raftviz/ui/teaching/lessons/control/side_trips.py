@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.reference.rulebook import Rule
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.teaching.lessons.control.active_lesson import ActiveLesson
@@ -237,9 +238,9 @@ class SideTrips(QObject):
             self.is_away = True
             self.changed.emit()
 
-    def show_rule(self, change: str) -> None:
+    def show_rule(self, rule: Rule | str) -> None:
         """Show a line or a changed rule on the page *Figure 2*."""
-        self._context.show_in_panel(PanelId.RULES, change)
+        self._context.show_in_panel(PanelId.RULES, rule)
 
     def close(self) -> None:
         """End the story or the attempt, and show the lesson's cluster."""

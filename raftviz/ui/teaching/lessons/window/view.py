@@ -95,7 +95,8 @@ class LessonView(QObject):
         run = self._lessons.active.student_run
         controller, is_idle = self._context.controller, False
         if run is not None and run.session is controller.session:
-            is_idle = self.is_shown and not attention.needs_play_bar(run)
+            is_needed = attention.needs_play_bar(run) and not self._lessons.rules_cover_stage
+            is_idle = self.is_shown and not is_needed
             self._follow_scene(run)
         elif run is not None and run.current.case:
             # In the replay of a case, the bar would number the moves unlike the list.

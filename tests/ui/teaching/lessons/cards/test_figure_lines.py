@@ -215,4 +215,4 @@ def test_the_label_of_the_part_leads_to_the_other_part(opened):
 def test_the_course_names_the_parts(opened):
     store = opened(PARTS).window.lessons.progress.store
     item = Course(store).lessons[0]._replace(part_starts=(1,), minutes=14)
-    assert (item.result, item.state) == ("2 parts · 14 min", "2 parts · about 14 minutes")
+    assert (item.result, item.state) == ("2 parts,\n14 min", "2 parts · about 14 minutes")
