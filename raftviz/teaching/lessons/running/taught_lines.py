@@ -10,6 +10,7 @@ from raftviz.core.explain.trace.line import Mark, TraceLine
 from raftviz.core.explain.trace.step_trace import DEFINED_BY, StepTrace, step_trace
 from raftviz.core.reference.rule_links import rule_at
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox
+from raftviz.core.sim.decisions.decision import COMMIT, DELETE, SAVE
 from raftviz.core.sim.needs import Need, spaced
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.parts import part_with
@@ -21,6 +22,13 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer
 
 _MOST_LINES = 3
+
+_RULES_OF_DECISIONS = {
+    COMMIT: ("commit", "own-term-only", "follower-commits"),
+    DELETE: ("replace-entries",),
+    SAVE: ("persist-first",),
+}
+"""The lines that can make a decision which isn't always the main reason of its event."""
 
 
 @attrs.frozen
@@ -39,7 +47,9 @@ def lines_after_answer(run: LessonRun) -> AnswerLines | None:
     moment, answer = run.session.moment, run.current.answers[at]
     taught, later = _taught_rules(run), _later_rules(run)
     for trace in _traces(run, at, answer):
-        deciding = trace.deciding if answer.decision else _subject_line(trace, run)
+        deciding = (
+            _line_of_decision(trace, run, answer) if answer.decision else _subject_line(trace, run)
+        )
         # With a bug, the table's words aren't what the server did.
         if not deciding or deciding.rule not in taught or moment.network.variants_of(trace.server):
             continue
@@ -86,6 +96,18 @@ def _traces(run: LessonRun, at: int, answer: Answer) -> Iterator[StepTrace]:
     for server in [own] if own else named or [trace.server]:
         if (found := step_trace(moment, moment.count - 1, None, server)) and found.server == server:
             yield found
+
+
+def _line_of_decision(trace: StepTrace, run: LessonRun, answer: Answer) -> TraceLine | None:
+    """Return the line that decided. A granted vote has passed several checks, of which the lesson's own counts."""
+    if rules := answer.decision and _RULES_OF_DECISIONS.get(answer.decision.name):
+        lines = (trace.deciding, *reversed(trace.lines))
+        return next((line for line in lines if line and line.rule in rules), None)
+    linked = _linked_rules(run)
+    if trace.deciding is None or trace.deciding.rule != "grant-vote" or "grant-vote" in linked:
+        return trace.deciding
+    passed = (line for line in reversed(trace.lines) if line.mark is Mark.PASSED)
+    return next((line for line in passed if line.rule in linked), trace.deciding)
 
 
 def _subject_line(trace: StepTrace, run: LessonRun) -> TraceLine | None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.core.explain.trace.line import Mark
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.reference.rulebook import RULES
 from raftviz.core.session.session import Session
@@ -96,6 +97,25 @@ def test_the_deciding_line_appears_only_after_the_answer(opened):
 def test_an_untaught_line_is_left_out(opened):
     answer(person := opened(VOTE))
     assert ran(person).count("<tr>") == 1
+
+
+def test_a_granted_vote_marks_the_check_that_the_lesson_teaches(opened):
+    answer(person := opened(VOTE.replace("elect S1 with S2 S3", "elect S1 with S2 S3 S5")))
+    deciding = taught_lines.lines_after_answer(person.window.lessons.run).deciding
+    assert (deciding.rule, deciding.mark) == ("vote-once", Mark.PASSED)
+
+
+def test_a_decision_marks_its_own_line_and_not_the_main_reason_of_the_event(opened):
+    text = VOTE.replace(
+        "elect S5 with S2\n", "request x=1 to S1\ncopy S1 -> S2 S3\ncopy S1 -> S5\n"
+    )
+    text = text.replace(
+        "RequestVote S5 -> S2\ndecision: vote", "AppendEntries S1 -> S5\ndecision: commit"
+    )
+    links = "[a](rule:step-down), [b](rule:store-entries), [c](rule:follower-commits)"
+    answer(person := opened(text.replace("[one vote](rule:vote-once)", links)))
+    deciding = taught_lines.lines_after_answer(person.window.lessons.run).deciding
+    assert deciding.rule == "follower-commits"
 
 
 def test_without_the_deciding_line_there_are_none(opened):
