@@ -89,7 +89,6 @@ _APPEND_STEPS = (
         implied="That index is `prevLogIndex` + the number of `entries[]`, even in a heartbeat. Never lower "
         "`commitIndex`. Once you're done, reply `success` = true.",
         lesson="partitions",
-        teaches_implied=True,
     ),
 )
 

@@ -189,3 +189,10 @@ class TestDecision:
 
 def test_homework_for_the_window_says_how_to_get_raftviz() -> None:
     assert b'id="getting-raftviz"' in cover_html("Week 3", {})
+
+
+def test_a_step_ends_with_its_lines_of_figure_2(tmp_path):
+    lesson = point_lessons.HEAD + point_lessons.SERVERS + "\n```{rules}\nvote-once\n```\n"
+    *asking, last = parts_of(tmp_path, lesson=lesson)
+    assert "Vote only once per term" not in str(asking)
+    assert "Vote only once per term" in str(last["texts"])

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from functools import partial
 
+import attrs
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
@@ -10,6 +11,7 @@ from raftviz.core.explain.trace.line import TraceLine
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox, Rule
 from raftviz.core.reference.rulebook.rule import ADDED_MARK
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.teaching.lessons.model.paper_text import RULES_HEADING
 from raftviz.teaching.lessons.running.taught_lines import AnswerLines
 from raftviz.ui.base.qt.announcements import UNSPOKEN
@@ -90,7 +92,10 @@ class RanLinesCard(StepCard):
         self.remove_box()
         self.column.setSpacing(2)
         self.setProperty(UNSPOKEN, "true")  # The verdict is what a screen reader announces.
-        self._deciding, self._moment, self._theme = ran.deciding, moment, theme
+        self._deciding, self._theme = ran.deciding, theme
+        self._moment = attrs.evolve(
+            moment, secrecy=NO_SECRETS
+        )  # A taught line has its exact words.
         self._show_lines(ran.lines)
         self.lines.linkActivated.connect(lambda rule_id: show(RULES[rule_id]))
 
