@@ -214,8 +214,16 @@ class Judgement:
             part: PartState.FAULTY if part in faulty else state_of(evidence)
             for part, evidence in self._evidence.items()
         }
+        no_ops = Ability.SERVICE in self.abilities and Trait.APPENDS_NO_OPS in self.traits
         return Report(
-            verdict, findings, tuple(problems), tuple(self._passed), omissions, mapping, parts
+            verdict,
+            findings,
+            tuple(problems),
+            tuple(self._passed),
+            omissions,
+            mapping,
+            parts,
+            no_ops,
         )
 
 

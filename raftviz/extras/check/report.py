@@ -109,6 +109,8 @@ class Report:
     parts: Mapping[LabPart, PartState] = attrs.field(
         factory=lambda: dict.fromkeys(LabPart, PartState.NOT_CHECKED), hash=False
     )
+    is_lab_with_no_ops: bool = False
+    """Whether the program is a Go lab whose leaders append no-ops, which the course's tests don't expect."""
 
 
 @attrs.frozen

@@ -31,6 +31,11 @@ _COUNTING = "Servers and log indexes start at 1 here, even if your program count
 LIMITS = "Passing this check doesn't prove your code is correct, so run your course's tests too."
 """What no check covers."""
 
+NO_OPS = (
+    "Your leaders append no-ops. Raft allows that, but 6.5840's tests expect each command at a particular index, "
+    "so they fail with no-ops."
+)
+
 _MOST_MESSAGES = 8
 
 
@@ -81,6 +86,12 @@ def summary(report: Report) -> str:
     if report.passed:
         result += f" Your program passed in {counted(len(report.passed), 'situation')}."
     return result
+
+
+def caveats(report: Report) -> list[str]:
+    """Return the sentences that say why the course's tests can disagree with this check."""
+    sentences = [NO_OPS] if report.is_lab_with_no_ops else []
+    return [*sentences, LIMITS] if report.verdict is CheckVerdict.CLEAN else sentences
 
 
 def legend(report: Report) -> str:
@@ -232,7 +243,7 @@ def report_text(report: Report, hints: Callable[[Finding], Iterable[str]] = lamb
     end = [summary(report)]
     if was_judged(report):
         end += (f"  {part.title():<13}{state_text(state)}" for part, state in report.parts.items())
-        end += [LIMITS] if report.verdict is CheckVerdict.CLEAN else []
+        end += caveats(report)
     return "\n\n".join([*parts, "\n".join(end)])
 
 
@@ -255,7 +266,7 @@ def report_json(report: Report) -> dict[str, Any]:
             for omission in report.omissions
         ],
         "passed": [*report.passed],
-        "limits": LIMITS,
+        "limits": f"{NO_OPS} {LIMITS}" if report.is_lab_with_no_ops else LIMITS,
         "mapping": report.mapping or None,
     }
 

@@ -59,6 +59,7 @@ def test_a_correct_lab_has_no_finding(monkeypatch):
     monkeypatch.setenv(SWITCH, "no-op")
     report = check.check(GO_RAFT)
     assert (report.verdict, report.findings, report.problems) == (CheckVerdict.CLEAN, (), ())
+    assert report.is_lab_with_no_ops
     assert len(report.passed) > 0.9 * len(all_situations())
 
 

@@ -12,6 +12,7 @@ from raftviz.extras.check.dialect.learning import learn
 from raftviz.extras.check.judgement import Judgement
 from raftviz.extras.check.program import Ability, ProgramError, Trouble
 from raftviz.extras.check.report import CheckVerdict, LabPart, PartState, Severity
+from raftviz.extras.check.report_text import NO_OPS, report_json, report_text
 from raftviz.extras.check.situations.catalog import all_situations, situation_named
 from raftviz.extras.check.situations.outcome import Result, SituationOutcome, Trait
 from raftviz.extras.check.situations.situation_network import Pace
@@ -262,3 +263,11 @@ def test_a_crash_of_a_program_is_blamed_on_the_rule_of_its_situation():
     [finding] = check.judge(program_with(crashes), learn(PLAIN)).findings
     assert finding.rule == "refuse-old-candidate"
     assert "no such term" in finding.lines[-1]
+
+
+@pytest.mark.parametrize("abilities", [(), (Ability.SERVICE,)])
+@pytest.mark.parametrize("traits", [(), (Trait.APPENDS_NO_OPS,)])
+def test_only_a_go_lab_with_no_ops_is_warned_of_its_tests(abilities, traits):
+    report = report_with({}, abilities, traits)
+    for text in (report_text(report), report_json(report)["limits"]):
+        assert (NO_OPS in text) == bool(abilities and traits)

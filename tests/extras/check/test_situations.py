@@ -14,7 +14,7 @@ from raftviz.extras.check.judgement import is_failure
 from raftviz.extras.check.program import Ability
 from raftviz.extras.check.report import Severity
 from raftviz.extras.check.situations.catalog import all_situations, parse_step, situation_named
-from raftviz.extras.check.situations.outcome import Result
+from raftviz.extras.check.situations.outcome import Result, Trait
 from raftviz.extras.check.situations.runner import run_situation
 from raftviz.extras.check.situations.situation_network import TESTED
 from raftviz.extras.check.transcript import EventKind
@@ -241,3 +241,9 @@ def test_each_situation_has_an_expectation():
 def test_an_unknown_step_is_named():
     with pytest.raises(ValueError, match="S1 sings"):
         parse_step("S1 sings")
+
+
+@pytest.mark.parametrize("no_op", [False, True])
+def test_the_no_ops_of_a_leader_are_noticed(no_op):
+    outcome, _ = run_with_states(situation_named("figure-8"), no_op)
+    assert (Trait.APPENDS_NO_OPS in outcome.traits) == no_op

@@ -174,6 +174,8 @@ class Observer:
             self._read_entry(to, entry, request.term)
 
     def _read_entry(self, to: str, entry: Entry, term: int) -> None:
+        if entry.command is None and entry.term == term:
+            self.traits.add(Trait.APPENDS_NO_OPS)
         if entry.index > self.log.last_index:
             if entry.command and (known := self.index_of(entry.command)):
                 self._sends_wrongly(

@@ -19,6 +19,8 @@ class Trait(StrEnum):
     """The commit index in a heartbeat is higher than what the follower has confirmed."""
     HOLDS_BACK_ENTRIES = "holds-back-entries"
     """A heartbeat has no entries, although it ends before the leader's log does."""
+    APPENDS_NO_OPS = "appends-no-ops"
+    """A request has an entry from the leader's own term without a command."""
 
 
 class NotReachedError(Exception):

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QWidget
 
 from raftviz.extras.check.report import CheckVerdict, Report
 from raftviz.extras.check.report_text import (
-    LIMITS,
+    caveats,
     legend,
     needs_mapping,
     shown_omissions,
@@ -154,7 +154,7 @@ class CheckPage(QWidget):
             self._cards.addWidget(card)
         self.parts.show_report(report)
         self.omissions.show_report(report)
-        self.scope.setText(LIMITS if report.verdict is CheckVerdict.CLEAN else "")
+        self.scope.setText(" ".join(caveats(report)))
 
     def _turn(self) -> None:
         runs = self._checks.runs
