@@ -205,21 +205,22 @@ def _of_missed_goal(delay: GoalDelay, start: World, untaught: Ideas) -> list[str
 
 
 def _of_recovery(delay: GoalDelay, start: World, me: int) -> list[str]:
-    missed = f"{capitalized(delay.goal.who)} {delay.goal.missed}"
+    """Say what the goal cost. The picture shows it reached, so the sentence mustn't say that it's missed."""
+    reached = f"{capitalized(delay.goal.who)} only {delay.goal.reached} after"
     if delay.waited_us:
         # The times count from the decision. With the clock, a client has already waited before it.
         further = "" if start.network.is_whiteboard else "another "
-        cost = f"for {further}{_duration(delay.waited_us)}"
+        cost = f"{further}{_duration(delay.waited_us)}"
         leader = leader_of(delay.yours.world.hosts) if delay.goal.is_leader else None
         last_term = max(host.server.current_term for host in start.hosts.values())
         if leader and (term := leader.server.current_term) > last_term:
             wins = "you win" if leader.id == me else f"{STANDARD_NAMING.name(leader.id)} wins"
-            cost += f", until {wins} a new election in term {term}"
+            cost += f", when {wins} a new election in term {term}"
     elif delay.messages:
-        cost = f"until the network delivers {counted(delay.messages, 'more message')}"
+        cost = counted(delay.messages, "more message")
     else:
-        return [f"{missed} until an unnecessary disk write finishes."]
-    return [f"{missed} {cost}.", RECOVERS]
+        return [f"{reached} an unnecessary disk write."]
+    return [f"{reached} {cost}.", RECOVERS]
 
 
 def _duration(duration_us: int) -> str:

@@ -555,12 +555,12 @@ def fits_snapshot(run):
     return not {*run.servers[run.me].log} & {*run.decision.server.log}
 
 
-COST = " (?:for [^ ]+ [^ ]+|for another [^ ]+ [^ ]+|until the network delivers .*|until an unnecessary disk write finishes)"
+COST = " after (?:(?:another )?[0-9.,]+ (?:ms|seconds)|[0-9]+ more messages?|an unnecessary disk write)"
 IN_TIME = " (?:after .*|soon after you decide|right away)"
 
 
 @says(f"The cluster has a leader{IN_TIME}")
-@says(f"The cluster has no leader{COST}")
+@says(f"The cluster only has a leader{COST}")
 def has_leader(run):
     term, is_cut = run.servers[run.me].current_term, run.world.network.is_cut
     hosts = (host for host in run.world.hosts.values() if not is_cut(host.id, run.me))
@@ -570,7 +570,7 @@ def has_leader(run):
     )
 
 
-@says("The cluster has no leader for (?:another )?<words>, until <server> wins? a new election in term <number>")  # fmt: skip
+@says("The cluster only has a leader after (?:another )?<words>, when <server> wins? a new election in term <number>")  # fmt: skip
 def has_new_leader(run, wait, server, term):
     """A server that wins a term that the student's server has already left doesn't end the wait."""
     start_us, own_term = run.records[0].time_us, run.at_first(run.me).current_term
@@ -605,14 +605,14 @@ def client_waits(run, words):
 
 @says(f"The client gets a response to <words>{IN_TIME}")
 @says(f"<words> gets (?:his|her|the) ticket{IN_TIME}")
-@says(f"The client doesn't get a response to <words>{COST}")
-@says(f"<words> doesn't get (?:his|her|the) ticket{COST}")
+@says(f"The client only gets a response to <words>{COST}")
+@says(f"<words> only gets (?:his|her|the) ticket{COST}")
 def client_is_answered(run, words):
     return bool(run.confirmers(words))
 
 
 @says(f"The client gets the result of its read{IN_TIME}")
-@says(f"The client doesn't get the result of its read{COST}")
+@says(f"The client only gets the result of its read{COST}")
 def read_is_answered(run):
     return bool(read_results(run))
 
@@ -623,7 +623,7 @@ def read_waits(run):
 
 
 @says(f"You store entry <number>{IN_TIME}")
-@says(f"You don't have entry <number>{COST}")
+@says(f"You only store entry <number>{COST}")
 def you_store(run, index):
     me, sent = run.servers[run.me], run.decision.flight.message.entries[-1]
     return index <= me.log.snapshot_index or sent in entries_of(me, index, index)
@@ -635,7 +635,7 @@ def you_lack(run, index):
 
 
 @says(f"You execute entry <number>{IN_TIME}")
-@says(f"You can't execute entry <number>{COST}")
+@says(f"You only execute entry <number>{COST}")
 def you_have_executed(run, index):
     return run.servers[run.me].last_applied >= index
 
@@ -646,7 +646,7 @@ def you_have_not_executed(run, index):
 
 
 @says(f"<server> gets your response{IN_TIME}")
-@says(f"<server> doesn't get your response{COST}")
+@says(f"<server> only gets your response{COST}")
 def has_your_response(run, server):
     changed = (record for record in run.records if record.part == server and record.ended)
     arrived = (record.event for record in changed if isinstance(record.event, Delivered))

@@ -52,7 +52,7 @@ def test_a_refused_vote_that_was_needed_delays_the_leader_by_a_timeout() -> None
     session, found = consequence("partition S1 S2\ntimeout S1\nrun 5ms", NO)
     assert found.kind == "delay"
     assert re.fullmatch(
-        rf"The cluster has no leader for another [2-9]\.\d seconds, until you win a new election in term 3\. {RECOVERS}",
+        rf"The cluster only has a leader after another [2-9]\.\d seconds, when you win a new election in term 3\. {RECOVERS}",
         found.yours.ending,
     )
     assert found.yours.open(session.checker, session.cursor, "yours")[-1].count > session.count

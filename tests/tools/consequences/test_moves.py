@@ -68,14 +68,12 @@ def test_both_endings_rest():
 
 def test_a_delay_within_a_move_is_counted_in_messages():
     *_, found = decided("elect S1 with S2 S3 S4", 2, "vote", NO)
-    assert found.yours.ending.endswith(
-        f"no leader until the network delivers 1 more message. {RECOVERS}"
-    )
+    assert found.yours.ending.endswith(f"only has a leader after 1 more message. {RECOVERS}")
 
 
 def test_the_clock_measures_the_delay_after_a_move_that_has_failed():
     *_, found = decided("elect S1 with S2 S3", 2, "vote", NO)
-    delay = r"The cluster has no leader for \d+ ms, until S3 wins a new election in term 2\."
+    delay = r"The cluster only has a leader after \d+ ms, when S3 wins a new election in term 2\."
     assert re.fullmatch(f"{delay} {RECOVERS}", found.yours.ending)
 
 
@@ -158,6 +156,4 @@ def test_the_clock_runs_after_raft_s_answer_too_so_that_other_clients_are_served
 
 def test_a_needless_write_is_nothing_to_recover_from():
     *_, found = decided(f"{COMMITTED}; copy S1 -> S2", 2, "save", YES)
-    assert found.yours.ending.endswith(
-        "doesn't get your response until an unnecessary disk write finishes."
-    )
+    assert found.yours.ending.endswith("only gets your response after an unnecessary disk write.")
