@@ -80,10 +80,13 @@ class SliderStudy:
         """The results to show. By default, they are about the clients, or else about the election."""
         if self.chosen_measures:
             return self.chosen_measures
+        return ("tickets", "requests") if self.has_clients else ("leader", "elections")
+
+    @property
+    def has_clients(self) -> bool:
+        """Whether clients send requests, at least at some position of the sliders."""
         varies_clients = any(slider.setting == "requests" for slider in self.sliders)
-        if varies_clients or _has_clients(self.scenario):
-            return "tickets", "requests"
-        return "leader", "elections"
+        return varies_clients or _has_clients(self.scenario)
 
     @property
     def is_about_elections(self) -> bool:

@@ -122,6 +122,7 @@ def _true_lines(row, hosts, moment, ring):
     is_displaced = (
         named and row.note and (row.note.harm_lines or _DECISION.search(row.note.lines[0]))
     )
+    is_displaced = is_displaced or (row.note and "can't win" in row.note.lines[0])
     counts = (
         [] if is_displaced else [*_votes(host, members, named, _is_defeated(host, hosts, moment))]
     )

@@ -28,6 +28,7 @@ from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.ring import shown_clients
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.teaching.student_decisions.cards import DecisionCard, entry_answers
+from tests.teaching.lessons.sample_lessons import start_lesson
 from tests.teaching.rounds.campaign import session_of
 from tests.ui.stage.resting.pictures import pictures_of_round
 from tests.ui.user import Person
@@ -309,3 +310,36 @@ def test_a_tally_says_that_it_includes_the_arriving_copy() -> None:
     (tally,) = still_frame(session.moment).state.tallies
     assert f"S{decision.flight.source}" in tally.rows[0].names
     assert tally.title == f"#{tally.entry_index} including this reply"
+
+
+def deciding_on(moves, message, decision):
+    """Return the state of the stage while a student decides about a message of the last move."""
+    head = "---\ntitle: T\nservers: 5\ncluster: no_op=off\nstart: |\n  whiteboard on\n---\n"
+    do = "```{do}\n" + moves.replace("; ", "\n") + "\n```\n"
+    question = f"```{{decide}}\nmessage: {message}\ndecision: {decision}\n```\n"
+    run = start_lesson(f"# Step\n\n{do}\n{question}", head)
+    return still_frame(run.session.moment).state
+
+
+VOTE = "RequestVoteResponse S4 -> S5"
+HELD = "elect S5 with S4 but hold response"
+
+
+@pytest.mark.parametrize(
+    ("moves", "title", "names"),
+    [
+        (HELD, "votes including this reply", ("S5", "S4")),
+        (f"{HELD}; duplicate {VOTE}; release {VOTE}", "votes including this reply", ("S5", "S4")),
+        (f"{HELD}; timeout S5", "votes so far", ("S5",)),
+    ],
+    ids=["new", "duplicate", "stale"],
+)
+def test_a_tally_includes_an_arriving_vote_like_an_arriving_copy(moves, title, names) -> None:
+    (tally,) = deciding_on(moves, VOTE, "lead").tallies
+    assert (tally.title, tally.rows[0].names) == (title, names)
+
+
+def test_the_card_of_an_acknowledgment_says_success() -> None:
+    session, decision = deciding("leader-commit")
+    row = next(row for row in table_at(session).rows if row.server == decision.flight.source)
+    assert "success" in row.note.lines[0]

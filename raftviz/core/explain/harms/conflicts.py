@@ -5,7 +5,7 @@ that breaks a promise. Notes tell what happened then, while entries and values a
 """
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import takewhile
 
 import attrs
@@ -238,11 +238,25 @@ class _Conflict:
         is_seat = self.moment.history.settings.options.machine == "seats"
         if not (is_seat and self.moment.secrecy.untaught >= {"commits", "log_checks"}):
             return ()
-        return tuple(
-            (server.id, f"gave {seat} to {_short(passenger)}")
-            for server in (self.witness, self.actor)
-            if server and (passenger := server.replica.values.get(seat))
-        )
+        notes: dict[int, str] = {}
+        for server in (self.witness, self.actor):
+            if server and (passenger := server.replica.values.get(seat)):
+                for follower in self._mistaken_followers(server):
+                    notes.setdefault(
+                        follower, f"said yes to {_short(passenger)}, but kept the other booking"
+                    )
+                notes[server.id] = f"gave {seat} to {_short(passenger)}"
+        return tuple(notes.items())
+
+    def _mistaken_followers(self, leader: Server) -> Iterator[int]:
+        """Yield the followers that acknowledged the leader's entry, but have another one from the same term."""
+        own = entry_at(leader, self.index)
+        matches = leader.role.match_index if isinstance(leader.role, Leader) else {}
+        for follower, host in self.hosts.items():
+            kept = entry_at(host.server, self.index)
+            is_twin = own and kept and kept.term == own.term and kept != own
+            if is_twin and matches.get(follower, 0) >= self.index:
+                yield follower
 
     def different_logs(self) -> Harm:
         """Mark the entries in which two logs differ, although they agree on an index and its term."""

@@ -17,7 +17,7 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.logs.grid import LogGrid
 from raftviz.ui.stage.logs.headings import band_entries
 from raftviz.ui.stage.logs.pieces import SELECTION, SUBJECT, AnswerLook, OutlineLook, Piece
-from raftviz.ui.stage.logs.row_pieces import deleted_boxes
+from raftviz.ui.stage.logs.row_pieces import deleted_boxes, widest_span
 from raftviz.ui.stage.model.cards.table import LogsTable
 from raftviz.ui.stage.motion.piece_id import PieceId
 
@@ -104,21 +104,27 @@ def answer_marks(
         if box and picked == pointed:
             pieces.append(Piece(SUBJECT, box.grown(2 * OUTLINE, 2 * OUTLINE)))
         if box and isinstance(picked, PickedEntry) and mark in VERDICTS:
-            box = _beside_deleted(picked, table, box)
+            box = _beside_deleted(picked, table, grid, box)
         if box:
             pieces.append(Piece(AnswerLook(mark), box.grown(BADGE + 1, BADGE + 1)))
     # A tick or a cross reaches into the next column.
     return sorted(dict.fromkeys(pieces), key=lambda piece: (-piece.box.x, piece.box.y))
 
 
-def _beside_deleted(picked: PickedEntry, table: LogsTable, box: Box) -> Box:
-    """Move the tick or cross of a deleted entry away from the tile above, which it would seem to judge."""
+def _beside_deleted(picked: PickedEntry, table: LogsTable, grid: LogGrid, box: Box) -> Box:
+    """Move the sign of a deleted entry away from the tile above, which it would seem to judge, and off the note."""
     deleted = {entry.index: entry.term for entry in table.focus.deleted_by(picked.server)}
     if deleted.get(picked.index) != picked.term:
         return box
-    if picked.index + 1 in deleted:
-        return box.moved(0, box.h - BADGE)
-    return box.moved(1.5 * BADGE, box.h / 2)
+    row = table.rows[table.place_of(picked.server)]
+    placed = deleted_boxes(table.focus.deleted_by(row.server), row, grid)
+    note = widest_span(grid.note, [tile for _, tile in placed if tile.y])
+    is_before_note = row.note is not None and note.x > box.x
+    if picked.index + 1 not in deleted and not is_before_note:
+        return box.moved(1.5 * BADGE, box.h / 2)
+    if picked.index - 1 not in deleted and box.x - 2.5 * BADGE > grid.note.x:
+        return box.moved(-box.w - BADGE, box.h / 2)
+    return box.moved(-0.7 * BADGE if is_before_note else 0, box.h - BADGE)
 
 
 def fold_of(picked: Picked, table: LogsTable, grid: LogGrid) -> Box | None:

@@ -17,8 +17,9 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import counts_at, event_counts, has_own_rule, known_cluster
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount, known_responses
-from raftviz.core.sim.secrecy.viewpoint import has_confirmed
+from raftviz.core.sim.secrecy.viewpoint import asked_flight
 from raftviz.raft.extensions.reasons import ANSWER_READS, COUNT_PRE_VOTE
+from raftviz.raft.messages import AppendEntriesResponse, RequestVoteResponse
 from raftviz.raft.reasons import LEADER_COMMITS, WIN_ELECTION
 from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Follower, Leader
@@ -28,6 +29,8 @@ MOST_NAMED = 7
 """In a larger cluster, the slots are always dots."""
 
 LABELS = {Counted.VOTES: "votes", Counted.PRE_VOTES: "pre-votes", Counted.READ: "still leader?"}
+
+WITH_ARRIVING = "including this reply"
 
 _CONFIRMED = "confirmed"
 """The label of a read before “so far”, which cannot follow a question."""
@@ -62,7 +65,7 @@ class Tally(NamedTuple):
     @property
     def qualifier(self) -> str:
         """The words that tell whether the tally includes the response about which a student decides."""
-        return "including this reply" if self.includes_arriving else "so far"
+        return WITH_ARRIVING if self.includes_arriving else "so far"
 
     @property
     def title(self) -> str:
@@ -210,7 +213,7 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     others = [response for response in responses if response[0] != host.id]
     if len(others) > 1 and len(count.voters) <= MOST_NAMED:
         others.sort(key=partial(_age_of_response, moment, host.id, count, end), reverse=True)
-    arriving = _arriving_copies(moment, count)
+    arriving = arriving_agreement(moment, count)
     index = count.number if count.what is Counted.COPIES else 0
     label = _CONFIRMED if hides_need and count.what is Counted.READ else label_of(count)
     tally = Tally(host.id, label, (), hides_need, index, not count.is_plain, bool(arriving))
@@ -219,24 +222,27 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
         senders = [at for at, nth in (*own, *others) if nth <= group.counted.count(at)]
         names = tuple(map(moment.naming.name, senders))
         if hides_need:
-            names += tuple([moment.naming.name(at) for at in arriving if at in group.voters])
+            if arriving in group.voters and arriving not in senders:
+                names += (moment.naming.name(arriving),)
             rows.append(TallyRow(title, names, 0))
         else:
             rows.append(TallyRow(title, names[: group.needed], group.missing or 0))
     return tally._replace(rows=tuple(rows))
 
 
-def _arriving_copies(moment: Moment, count: QuorumCount) -> list[int]:
-    """Return who confirms a copy in the response about which a student decides. The rows show this copy, too."""
-    if moment.secrecy.viewpoint is None or count.what is not Counted.COPIES:
-        return []
-    return [
-        server
-        for server, host in moment.state.hosts.items()
-        if server not in count.agreed
-        and has_confirmed(host)
-        and host.server.log.last_index >= count.number
-    ]
+def arriving_agreement(moment: Moment, count: QuorumCount) -> int:
+    """Return who votes yes or acknowledges a copy in the response about which a student decides, or 0."""
+    if (flight := asked_flight(moment)) is None:
+        return 0
+    response = flight.message
+    if isinstance(response, RequestVoteResponse) and count.what is Counted.VOTES:
+        agrees = response.vote_granted
+    elif isinstance(response, AppendEntriesResponse) and count.what is Counted.COPIES:
+        agrees = response.success and response.match_index >= count.number
+    else:
+        return 0
+    is_current = response.term == moment.state.hosts[flight.target].server.current_term
+    return flight.source if agrees and is_current else 0
 
 
 def _age_of_response(

@@ -176,7 +176,8 @@ def timeline_key(study: SliderStudy) -> str:
     """Return the sentences that explain the symbols in the timeline of a study."""
     sells_seats = study.scenario.settings.options.machine == "seats"
     results = "tickets" if sells_seats else "responses to clients"
-    key = f"Slanted lines are messages, and green dots are {results}."
+    dots = f", and green dots are {results}" if study.has_clients else ""
+    key = f"Slanted lines are messages{dots}."
     if study.is_about_elections:
         key += " Most heartbeats, rejections, and retries aren't shown."
     if study.scenario.settings.options.reads == "lease":

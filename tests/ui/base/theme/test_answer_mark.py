@@ -4,7 +4,14 @@ from typing import get_args
 
 import pytest
 
-from raftviz.ui.base.theme.answer_mark import BADGE, CROSS, TICK, AnswerMark, answer_glyph
+from raftviz.ui.base.theme.answer_mark import (
+    BADGE,
+    CROSS,
+    EXCLAMATION,
+    TICK,
+    AnswerMark,
+    answer_glyph,
+)
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitives import circle, polylines
 from raftviz.ui.base.theme.theme import LIGHT
@@ -16,8 +23,10 @@ def test_only_an_unmarked_candidate_is_dashed(mark):
     assert any(it.stroke and it.stroke.dashes for it in figures) == (mark == "candidate")
 
 
-@pytest.mark.parametrize(("mark", "sign"), [("right", TICK), ("missed", TICK), ("wrong", CROSS)])
-def test_a_verdict_is_only_a_tick_or_a_cross_on_a_disc(mark, sign):
+@pytest.mark.parametrize(
+    ("mark", "sign"), [("right", TICK), ("missed", EXCLAMATION), ("wrong", CROSS)]
+)
+def test_each_verdict_is_a_disc_with_a_sign_of_its_own(mark, sign):
     figures = answer_glyph(Box(0, 0, 40, 40), mark, LIGHT, 20)
     contours = [circle(34, 6, BADGE), polylines(*sign, size=BADGE, at=(34, 6))]
     assert [figure.contour for figure in figures] == contours

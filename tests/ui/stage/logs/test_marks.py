@@ -9,6 +9,7 @@ from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.explain.findings.unsound_commits import unsound_committer
 from raftviz.core.session.selection import PickedEntry, PickedServer
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.ui.base.theme.answer_mark import BADGE
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
@@ -18,7 +19,7 @@ from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
-from raftviz.ui.stage.logs.marks import user_marks
+from raftviz.ui.stage.logs.marks import answer_marks, user_marks
 from raftviz.ui.stage.logs.pieces import (
     SUBJECT,
     BandLook,
@@ -33,7 +34,9 @@ from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.stage.model.cards.figures import figure_table
 from raftviz.ui.stage.model.cards.focus import Deletion
 from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.moves import CardMoves
 from raftviz.ui.stage.model.cards.notes import RowNote
+from raftviz.ui.stage.model.cards.offers import VisibleCards
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.cards.vote_notes import compared_logs
 from raftviz.ui.stage.model.frame import still_frame
@@ -279,3 +282,30 @@ def test_only_the_outline_of_a_crashed_card_is_dotted(server):
     (mark,) = user_marks(table, grid_for(table, LogsRoom(900, 500)), [PickedServer(server)])
     *_, outline = draw_look(mark.look, mark.box, LIGHT, FixedTypeface())
     assert bool(outline.stroke.dashes) == (server == 1)
+
+
+@pytest.mark.parametrize("before", ["", "request x=0 to S1; copy S1 -> S2 S3; "])
+def test_the_verdict_on_a_replaced_entry_leaves_the_note_free(before):
+    replaced = "request x=1 to S1; elect S2 with S3; request x=2 to S2; copy S2 -> S1"
+    table = after(f"elect S1 with S2 S3; {before}{replaced}", "3")
+    (entry,) = table.focus.deleted_by(1)
+    grid = grid_for(table, LogsRoom(900, 500))
+    (mark,) = answer_marks(table, grid, {PickedEntry(1, entry.index, entry.term): "right"})
+    note = next(piece for piece in drawn(table, NoteLook) if piece.look.note == table.rows[0].note)
+    tile = mark.box.grown(-BADGE, -BADGE)
+    assert tile.x + tile.w + 0.7 * BADGE <= note.box.x
+
+
+LOST = "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S5 with S1 S2 S3 S4"
+
+
+@pytest.mark.parametrize("later", ["", "elect S3"])
+def test_a_candidate_that_cannot_win_never_seems_to_need_just_another_vote(later):
+    assert after(f"{LOST}; {later}").rows[4].note.lines == ("S5 can't win",)
+
+
+def test_a_lost_election_does_not_move_the_buttons_of_the_next_one():
+    state = still_frame(board(f"{LOST}; elect S3").moment).state
+    moves = CardMoves(state, logs_table(state, NO_SUBJECT), is_guided=True)
+    offers = moves.offers(VisibleCards([3], [1], has_buttons=True), adds_servers=False)
+    assert [offer.beside for offer in offers if offer.spot == "note"] == [()]

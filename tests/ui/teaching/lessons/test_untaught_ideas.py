@@ -12,8 +12,10 @@ from raftviz.core.sim.secrecy.viewpoint import PREVIOUS, as_seen, asked_flight
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.authoring.lesson_warnings import find_warnings
 from raftviz.ui.stage.model.cards.table import logs_table
+from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.model.state import stage_state
 from raftviz.ui.teaching.student_decisions.decision_stories import decision_story
+from tests.core.sim.whiteboards import board
 from tests.teaching.lessons.sample_lessons import lesson, start_lesson
 from tests.ui.stage.diagram.sheets import labels_of, sheet_of
 
@@ -171,3 +173,14 @@ def test_the_cards_tell_a_harm_with_seats_and_passengers():
 def test_the_checker_warns_if_hidden_logs_decide_a_question():
     (warning,) = find_warnings(deciding("outdated log", is_taught=False).lesson)
     assert "show: log_checks" in warning.sentence
+
+
+def test_a_card_says_how_a_booking_with_one_copy_got_its_ticket():
+    moves = (
+        'elect S1 with S2; elect S3 with S1; request "book Ann" to S1 from C1; '
+        'request "book Bob" to S3 from C2; copy S1 -> S2; copy S3 -> S2'
+    )
+    session = board(moves, "3 machine=seats\nvariant own_vote_not_recorded")
+    secrecy = attrs.evolve(session.moment.secrecy, untaught=frozenset({"commits", "log_checks"}))
+    state = still_frame(attrs.evolve(session.moment, secrecy=secrecy), session.violations).state
+    assert state.harm.notes_of(2) == ("said yes to Bob, but kept the other booking",)

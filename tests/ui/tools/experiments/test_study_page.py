@@ -8,10 +8,11 @@ from PySide6.QtWidgets import QApplication
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.tools.experiments.studies import shipped_studies, typical_study
+from raftviz.tools.experiments.studies import read_study, shipped_studies, typical_study
 from raftviz.ui.base.files.controller import KEPT
 from raftviz.ui.shell.command_search import find_commands
 from raftviz.ui.shell.command_table import COMMANDS
+from raftviz.ui.tools.experiments.study_view import timeline_key
 
 PAGE = "try-a-setting"
 
@@ -112,3 +113,9 @@ def test_the_page_shows_a_typical_run(person):
     page = open_page(person)
     page.choose("pre-vote")
     assert page.sheet.controller.study == typical_study("pre-vote")
+
+
+@pytest.mark.parametrize(("line", "has_dots"), [("timeout S1", False), ("request x=1", True)])
+def test_the_key_names_green_dots_only_if_there_are_clients(line, has_dots):
+    study = read_study(f"raft 1\ncluster 3\n{line}\nrun 1s")
+    assert ("green dots" in timeline_key(study)) == has_dots

@@ -112,7 +112,11 @@ class CardMoves:
             if acting and acting.candidate == server and acting.prospect is not Prospect.WON:
                 yield acting
             elif is_candidate and moment.secrecy.shows_elections:
-                yield election_at(moment, server, host.server.current_term)
+                election = election_at(moment, server, host.server.current_term)
+                # An earlier attempt has no buttons left, so its place would only push the others aside.
+                is_earlier = acting is not None and election.term < acting.term
+                if election.is_going_on or not (is_earlier and self._is_guided):
+                    yield election
 
     def _acting_election(self) -> ShownElection | None:
         if not self._is_whiteboard or self._selected in self._leaders:

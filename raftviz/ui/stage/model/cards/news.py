@@ -22,9 +22,9 @@ from raftviz.ui.stage.model.cards.consistency_checks import ConsistencyCheck
 from raftviz.ui.stage.model.cards.focus import LogsFocus
 from raftviz.ui.stage.model.cards.notes import SPARE_VOTE, Lines
 from raftviz.ui.stage.model.cards.vote_notes import vote_lines
-from raftviz.ui.stage.model.cards.waits import NotePart
+from raftviz.ui.stage.model.cards.waits import DefeatPart, NotePart
 from raftviz.ui.stage.model.state import StageState
-from raftviz.ui.stage.model.tallies import LABELS
+from raftviz.ui.stage.model.tallies import LABELS, WITH_ARRIVING, arriving_agreement
 
 
 def news_of(
@@ -56,7 +56,8 @@ def news_of(
     present = dict(_votes(state, election))
     decided = news | {server: present[server] for server in focus.servers if server in present}
     if _is_open(state, election):
-        return present | dict(_votes_for_rivals(state, election)) | decided
+        defeats = dict(_defeats_of_rivals(state, election))
+        return defeats | present | dict(_votes_for_rivals(state, election)) | decided
     moment = state.moment
     return news | {
         voter: lines
@@ -112,14 +113,26 @@ def _check_wordings(check: ConsistencyCheck) -> tuple[str, str]:
 
 def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
     """Yield the answers of the voters with their reasons, and the defeat of the candidate."""
-    naming, secrecy = state.moment.naming, state.moment.secrecy
-    candidate = naming.name(election.candidate)
+    naming = state.moment.naming
     for voter, answer in election.answers.items():
         if answer.is_granted and state.has_brief_notes:
             continue  # The head of the row shows this vote.
         is_spare = answer.is_granted and _has_won_without(state, election, naming.name(voter))
         reply = vote_lines(state, answer)
         yield voter, (*reply, SPARE_VOTE) if is_spare else reply
+    yield from _defeat(state, election)
+
+
+def _defeats_of_rivals(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
+    """Yield the defeats of the other candidates, so that a new election doesn't seem to revive them."""
+    for rival, host in state.cluster.hosts.items() if state.is_whiteboard else ():
+        if rival != election.candidate and host.is_up and type(host.server.role) is Candidate:
+            yield from _defeat(state, election_at(state.moment, rival, host.server.current_term))
+
+
+def _defeat(state: StageState, election: ShownElection) -> Iterator[tuple[int, Lines]]:
+    """Yield the note of a candidate that has lost its election on the whiteboard."""
+    secrecy, candidate = state.moment.secrecy, state.moment.naming.name(election.candidate)
     is_lost = election.prospect not in (Prospect.OPEN, Prospect.WON)
     if secrecy.hides_reasoning or not (state.is_whiteboard and is_lost):
         return
@@ -128,7 +141,7 @@ def _votes(state: StageState, election: ShownElection) -> Iterator[tuple[int, Li
             yield election.candidate, (f"{candidate} isn't elected", refusals)
     elif not election.is_going_on:
         when = " now" if election.prospect is Prospect.UNREACHABLE else ""
-        yield election.candidate, (f"{candidate} can't win{when}",)
+        yield election.candidate, (DefeatPart(f"{candidate} can't win{when}"),)
 
 
 def _deciding_refusals(state: StageState, election: ShownElection) -> str:
@@ -170,7 +183,9 @@ def seen_news(state: StageState, you: int) -> dict[int, Lines]:
             verb = "voted" if what is Counted.VOTES else "would vote"
             news |= dict.fromkeys(count.agreed, (f"✓ {verb} for you",))
             news |= dict.fromkeys(votes.refused, ("✗ voted no",))
-            news[you] = (f"{counted(len(count.agreed), what.value)} so far",)
+            arriving = arriving_agreement(state.moment, count)
+            total = counted(len({*count.agreed, arriving} - {0}), what.value)
+            news[you] = (f"{total} {WITH_ARRIVING if arriving else 'so far'}",)
     if flight and flight.source in hosts:
         is_vote = isinstance(flight.message, raft.RequestVoteResponse)
         earlier = news.get(flight.source, ()) if is_vote else ()
@@ -214,4 +229,6 @@ def _message_lines(state: StageState, flight: Flight) -> Lines:
         text = f"vote: {text}"
     elif isinstance(flight.message, raft.AppendEntriesResponse) and not flight.message.success:
         text = "rejected"
+    elif words.names_stored_index:
+        text = f"success: {text}"
     return (f"sends “{text}”",)

@@ -14,6 +14,7 @@ from raftviz.core.sim.host import Host
 from raftviz.raft.server import Leader
 from raftviz.system.text_rules import for_display
 from raftviz.ui.stage.model.cards.waits import (
+    DefeatPart,
     NotePart,
     ResendPart,
     saving_words,
@@ -52,7 +53,8 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
     harm = _harm_lines(state, host, news)
     # A candidate's count gives way only if its tally on the ring names the voters anyway.
     count_gives_way = (harm or news) and host.id in state.named_tallies
-    count = () if count_gives_way else tuple(vote_count(state, host))
+    is_defeated = any(isinstance(line, DefeatPart) for line in news)
+    count = () if count_gives_way or is_defeated else tuple(vote_count(state, host))
     if not harm:
         lines = _with_waits(state, host, count + news, has_news=bool(news))
         return RowNote(lines) if lines else None

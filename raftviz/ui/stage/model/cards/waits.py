@@ -45,6 +45,12 @@ class CountPart(NotePart):
     __slots__ = ()
 
 
+class DefeatPart(NotePart):
+    """Says that a candidate can't win. It replaces the count, which would suggest that it still can."""
+
+    __slots__ = ()
+
+
 class ResendPart(NotePart):
     """Why a leader skips a follower. Nothing else shows this, so a count before it becomes shorter first."""
 
