@@ -296,6 +296,8 @@ def handle_server_message(
         return handle_request(cluster, server, message)
     term, role = server.current_term, server.role
     if not cluster.rules.accepts_term(term, message.term):
+        if cluster.rules.term_after_stale_response(term, message) < term:
+            return step_down(cluster, server, sender, message.term)
         return without_messages(
             server, why.IGNORE_STALE_RESPONSE, term=term, their_term=message.term
         )

@@ -7,6 +7,7 @@ from raftviz.raft import narration
 from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.cluster import Cluster
+from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientResponse, Outgoing
 from raftviz.raft.server import Leader, Server, Snapshot
 from raftviz.raft.state_machine import ApplyFailed, Replica
@@ -37,10 +38,28 @@ def apply_committed(
                 break
             if leads and command.client:
                 answers.append((command.client, ClientResponse(command.serial, result)))
+            if server.waiting_clients:
+                answers += _misdirected(cluster, server, entry.index, command, result)
         applied = entry.index
     # Only the leader answers clients. Otherwise, each client would receive one response per server.
     after = replace(server, commit_index=commit_index, last_applied=applied, replica=replica)
+    if server.waiting_clients:
+        waiting = tuple(client for client in server.waiting_clients if client.index > applied)
+        after = replace(after, waiting_clients=waiting)
     return after, tuple(answers)
+
+
+def _misdirected(
+    cluster: Cluster, server: Server, index: int, command: Command, result: str
+) -> list[tuple[Address, ClientResponse]]:
+    """Return the responses that give a command's result to other requests that wait at its index."""
+    return [
+        (waiting.client, ClientResponse(waiting.serial, result))
+        for waiting in server.waiting_clients
+        if waiting.index == index
+        and (waiting.client, waiting.serial) != (command.client, command.serial)
+        and cluster.rules.answers_by_index()
+    ]
 
 
 def apply_waiting(cluster: Cluster, server: Server, through: int) -> Transition:

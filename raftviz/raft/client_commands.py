@@ -9,7 +9,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader, Outgoing
 from raftviz.raft.reasons import explain
 from raftviz.raft.replication_requests import send_to, with_all_batched
-from raftviz.raft.server import Leader, Server
+from raftviz.raft.server import Leader, Server, WaitingClient
 from raftviz.raft.state_machine import passenger_of, session_limit
 from raftviz.raft.transition import Transition, without_messages
 
@@ -39,6 +39,10 @@ def accept_command(cluster: Cluster, server: Server, request: ClientRequest) -> 
         if passenger_of(command.text):  # A ticket names the seat that the leader's log promises.
             result = _expected_result(server.with_log(log))
         answers = ((command.client, ClientResponse(command.serial, result)),)
+    # A client that registers couldn't read another command's result as its session.
+    if command.client and cluster.rules.answers_by_index() and not session_limit(command.text):
+        waiting = WaitingClient(index, command.client, command.serial)
+        server = replace(server, waiting_clients=(*server.waiting_clients, waiting))
     if index - role.batched < cluster.options.batch:
         because = narration.command_batched(cluster, server.id, entry)
         return Transition(server.with_log(log), because, answers, batch=True)

@@ -7,7 +7,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import Address
 from raftviz.raft.apply import apply_committed
 from raftviz.raft.cluster import Cluster
-from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, Outgoing
 from raftviz.raft.reasons import Because, explain
 from raftviz.raft.rules import first_conflict
 from raftviz.raft.server import Candidate, Follower, Leader, Server
@@ -55,16 +55,17 @@ def handle_append_entries(
     # 5. Apply the entries that the leader has committed, but only up to the last entry of this request.
     # Later entries in this log may still conflict with the leader's log (§5.3).
     commit_index = rules.commit_index_from(request, server.log, server.commit_index)
+    results: Outgoing = ()
     if commit_index > server.last_applied or commit_index < server.commit_index:
         if commit_index > server.commit_index:
             because += explain(why.FOLLOWER_COMMITS, server.id, leader=leader, index=commit_index)
-        server, _ = apply_committed(cluster, server, commit_index)
+        server, results = apply_committed(cluster, server, commit_index)
     answer = AppendEntriesResponse(
         server.current_term, success=True, match_index=request.last_new_index, round=request.round
     )
     because = because or narration.heartbeat_received(server.id, leader, request.term)
     # A message from the current leader resets the election timer (Figure 2, Followers).
-    return Transition(server, because, ((leader, answer),), FOLLOW)
+    return Transition(server, because, ((leader, answer), *results), FOLLOW)
 
 
 def _followed(cluster: Cluster, server: Server, leader: int) -> Server:
@@ -158,6 +159,8 @@ def step_down(cluster: Cluster, server: Server, sender: Address, term: int) -> T
     # Other servers keep their running timer.
     timer = ELECTION if isinstance(server.role, Leader) else KEEP
     reason = why.STEP_DOWN if term > server.current_term else why.STEP_DOWN_IN_TERM
+    if term < server.current_term:  # Only a changed rule does this.
+        reason = why.RETURN_TO_TERM
     because = explain(reason, server.id, other=sender, term=term)
     server = replace(
         server,

@@ -52,6 +52,11 @@ def steps_down(leader: Server, message: ServerMessage) -> bool:
     return message.term > leader.current_term
 
 
+def term_after_stale_response(current_term: int, response: ServerMessage) -> int:  # noqa: ARG001 - used by a variant
+    """Return a server's term after it gets a response with a lower term. The term never decreases (§5.1)."""
+    return current_term
+
+
 def vote_in_term(voted_for: int, current_term: int, new_term: int) -> int:
     """Return the ID of the candidate this server voted for in ``new_term``, or 0 if there's none.
 
@@ -346,6 +351,14 @@ def may_answer(index: int, commit_index: int) -> bool:
     return index <= commit_index
 
 
+def answers_by_index() -> bool:
+    """Return whether a waiting client gets the result of whichever entry is applied at its index (§8).
+
+    It doesn't, because a later leader may have put another client's command at that index.
+    """
+    return False
+
+
 def execute(replica: Replica, command: Command) -> tuple[Replica, str]:
     """Execute a client's command on the state machine, unless it's a duplicate (§8).
 
@@ -515,6 +528,8 @@ class Rules:
     next_index_after_rejection: Callable[[int, int, int], int] = next_index_after_rejection
     vote_after_lost_quorum: Callable[[int], int] = extensions.vote_after_lost_quorum
     timer_after_rejection: Callable[[], Timer] = timer_after_rejection
+    term_after_stale_response: Callable[[int, ServerMessage], int] = term_after_stale_response
+    answers_by_index: Callable[[], bool] = answers_by_index
 
 
 RULES = Rules()

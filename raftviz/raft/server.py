@@ -189,9 +189,21 @@ class Persistent(msgspec.Struct, frozen=True, gc=False):
     snapshot: Snapshot | None = None
 
 
+@attrs.frozen
+class WaitingClient:
+    """A client whose request with this ``serial`` number the server appended at ``index``."""
+
+    index: int
+    client: int
+    serial: int
+
+
 @works_with_attrs
 class Server(msgspec.Struct, frozen=True, gc=False):
-    """The state of one server. ``voted_for`` is 0 if the server has not voted in ``current_term``."""
+    """The state of one server. ``voted_for`` is 0 if the server has not voted in ``current_term``.
+
+    Only a changed rule fills ``waiting_clients``. In Raft, the applied entry itself names its client.
+    """
 
     id: int
     current_term: int = 0
@@ -202,6 +214,7 @@ class Server(msgspec.Struct, frozen=True, gc=False):
     last_applied: int = 0
     replica: Replica = msgspec.field(default_factory=Replica)
     snapshot: Snapshot | None = None
+    waiting_clients: tuple[WaitingClient, ...] = ()
 
     @property
     def persistent(self) -> Persistent:

@@ -4,6 +4,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.algorithm import step
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.inputs import ApplyDue, ResendDue
+from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import Reason
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.transition import Transition
@@ -37,6 +38,7 @@ STRICT = Cluster.of_size(3, rules=variant_rules("vote_needs_better_log"))
 CLEARING = Cluster.of_size(3, rules=variant_rules("snapshot_clears_log"))
 STAYING = Cluster.of_size(3, rules=variant_rules("leader_stays_in_higher_term"))
 YIELDING = Cluster.of_size(3, rules=variant_rules("steps_down_for_equal_term"))
+RETURNING = Cluster.of_size(3, rules=variant_rules("late_response_lowers_term"))
 BATCHES = Cluster.of_size(3, Options(batch=3))
 CHUNKS = Cluster.of_size(3, Options(chunk=10))
 SENDING = fire(CHUNKS, with_snapshot(leader(4, (1, 2, 4), next_index={2: 1}), 2)).server
@@ -49,6 +51,7 @@ ONE_OF_EACH: dict[str, Transition] = {
     "STEP_DOWN": receive(THREE, leader(4), 2, vote(5)),
     "STAY_LEADER": receive(STAYING, leader(4), 2, vote(5)),
     "STEP_DOWN_IN_TERM": receive(YIELDING, leader(4), 2, vote_request(4)),
+    "RETURN_TO_TERM": receive(RETURNING, server(6), 2, AppendEntriesResponse(3, success=False)),
     "START_ELECTION": fire(THREE, server(4)),
     "GRANT_VOTE": receive(THREE, server(4), 2, vote_request(4)),
     "REFUSE_VOTE_STALE_TERM": receive(THREE, server(4), 2, vote_request(3)),

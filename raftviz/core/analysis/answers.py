@@ -43,7 +43,7 @@ WHOLE_CLUSTER = (
 _HARMLESS_RULES = frozenset({
     "timer_after_vote_request", "timer_for_election", "may_answer", "execute", "applied_after_failure",
     "session_id", "confirmed_round", "read_index", "read_is_ready", "lease_is_valid", "begins_with_no_op",
-    "timer_after_rejection",
+    "timer_after_rejection", "answers_by_index",
 })  # fmt: skip
 """The rules that affect no vote, log or disk, so that the answers hold with a bug in them."""
 

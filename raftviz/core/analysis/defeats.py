@@ -24,7 +24,7 @@ from raftviz.raft.server import Candidate, Leader, Server
 
 _RULES_OF_FINAL_VOTES = frozenset({
     "may_vote", "binding_vote", "vote_in_term", "election_term", "add_vote", "has_won", "accepts_term",
-    "vote_after_lost_quorum", "must_persist", "first_write", "recovered",
+    "vote_after_lost_quorum", "term_after_stale_response", "must_persist", "first_write", "recovered",
 })  # fmt: skip
 """By these rules, a vote is given once, survives a crash, and counts once in its own term. No refusal counts."""
 

@@ -43,7 +43,7 @@ _KIND_OF_REASON = {
 UNSEEN = frozenset({*_ONLY_BY_REASON, *SAVES, Kind.DECISION, Kind.LOST_MESSAGE})
 """The kinds that leave the ``shown_state`` of a server as it was."""
 
-_FOLLOWING = why.STEP_DOWN, why.FOLLOW_LEADER, why.STEP_DOWN_IN_TERM
+_FOLLOWING = why.STEP_DOWN, why.FOLLOW_LEADER, why.STEP_DOWN_IN_TERM, why.RETURN_TO_TERM
 
 _REASONS = {
     Kind.WIN: (why.WIN_ELECTION, why.STAY_LEADER),

@@ -44,6 +44,12 @@ ROWS: Rows = {
         "would still be the <leader>.",
         result="becomes follower",
     ),
+    why.RETURN_TO_TERM: ReasonWords(
+        "{me} went back to <term> {term} as a <follower> after a late response from {other}. In Raft, a "
+        "server's <term> never decreases.",
+        result="back in term {term}",
+        forbidden=("usual",),
+    ),
     why.GRANT_VOTE: ReasonWords(
         "{me} <voted> for {other} <because> {other}'s log was at least as up-to-date as its own. {me} hadn't "
         "voted for anyone else[ in <term> {term}].",

@@ -129,6 +129,15 @@ SERVER_FIELDS = _by_name(
     PartField("server.replica", "state machine", name="machine", fact="applied"),
     PartField("server.snapshot", fact="snapshot", shown=True, about="the server's latest snapshot"),
     PartField(
+        "server.waiting_clients",
+        "waiting clients",
+        lambda clients, naming: ", ".join(
+            f"{naming.name(it.client)} at #{it.index}" for it in clients
+        ),
+        shown=True,
+        about="the clients that a server with a bug only remembers by the index of their entry",
+    ),
+    PartField(
         "server.role.incoming",
         "incoming snapshot",
         about="the parts of a snapshot that a follower has received so far",

@@ -103,6 +103,8 @@ VARIANTS: dict[str, Variant] = {
         replicating.rejection_counted_twice,
         electing.deposed_forgets_vote,
         electing.rejection_keeps_timer,
+        electing.late_response_lowers_term,
+        executing.result_matched_by_index,
     )
 }
 """All typical bugs that a user can enable, by name."""

@@ -84,3 +84,21 @@ def session_per_client(index: int, client: int) -> int:  # noqa: ARG001 - same s
     second time.
     """
     return -client
+
+
+@replaces(
+    "answers_by_index",
+    "§8",
+    "A client gets the result of another command at the same index",
+    "correct_responses",
+)
+def result_matched_by_index() -> bool:
+    """Correct: a client only gets a result if the entry applied at its index is its own.
+
+    Mistake: the leader remembers each waiting client by index alone. When it applies that index, even as a
+    follower, it sends the client the result without checking the entry's term.
+
+    Effect: the “Correct Responses” property is violated. If a later leader has replaced the entry, the
+    client gets the result of someone else's command, and its own command was never executed.
+    """
+    return True

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from raftviz.raft.log import Log
-from raftviz.raft.messages import ServerMessage
+from raftviz.raft.messages import AppendEntriesResponse, ServerMessage
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Server
 from raftviz.raft.transition import ELECTION, KEEP, SAME, Timer
@@ -431,3 +431,25 @@ def rejection_keeps_timer() -> Timer:
     leader starts the repair over. If it always takes longer than the timeout, the follower never catches up.
     """
     return KEEP
+
+
+@replaces(
+    "term_after_stale_response",
+    "§5.1",
+    "A late response takes a server back to an earlier term",
+    "monotonic_term",
+)
+def late_response_lowers_term(current_term: int, response: ServerMessage) -> int:
+    """Correct: a server only adopts a response's term if it's higher than the server's current term.
+
+    Mistake: the code compares the term of an AppendEntries response with the term of its request. But the
+    server may have moved on to an even higher term while it waited for the response.
+
+    Effect: the “Monotonic Term” property is violated. The server goes back to an earlier term and forgets
+    its vote, so it can vote twice in a term.
+    """
+    if not isinstance(response, AppendEntriesResponse):
+        return current_term
+    # A rejection without a conflict index means that the request had a lower term than the response.
+    is_newer_than_request = not response.success and not response.conflict_index
+    return response.term if is_newer_than_request else current_term

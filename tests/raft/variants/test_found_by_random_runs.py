@@ -54,6 +54,8 @@ KNOWN_SEEDS = {
     "conflict_deletes_uncommitted": 11,
     "commit_index_decreases": 1,
     "rejection_counted_twice": 1,
+    "late_response_lowers_term": 6,
+    "result_matched_by_index": 25,
 }
 """The first seed that finds a bug, if this is not 0. If it no longer does, the test is only slower."""
 

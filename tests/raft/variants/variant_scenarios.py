@@ -311,5 +311,14 @@ VIOLATIONS = {
     "election-timeout 5s..6s for S3\ntimeout S1\ntimeout S3\nhold RequestVote S3 -> S1\npartition S3\n"
     'until leader\npartition S1 | S2 | S3\nuntil S1.role == "follower" within 2s\nheal\n'
     "release RequestVote S3 -> S1\nrun 60ms",
+    # S4's rejection from term 3 reaches S1 in term 6.
+    "late_response_lowers_term": "cluster 5 seed=4 disk=0ms\ntimeout S1\nuntil leader\nrun 40ms\n"
+    "partition S1 S2 S3 | S4 | S5\ntimeout S4\ntimeout S4\ntimeout S5\ntimeout S5\ntimeout S5\ntimeout S5\n"
+    "run 20ms\nheal\ntimeout S1\ndrop Heartbeat S1 -> S5\ndeliver Heartbeat S1 -> S4\n"
+    "hold AppendEntriesResponse S4 -> S1\ntimeout S5\nuntil S1.term == 6\ndeliver AppendEntriesResponse S4 -> S1",
+    # C1 waits on S1 for index 1, where S2 commits b=2.
+    "result_matched_by_index": "cluster 3 seed=2 disk=0ms no_op=off\ntimeout S1\nuntil leader\nrun 40ms\n"
+    'partition S1 | S2 S3\nrequest a=1 to S1 from C1 wait\nrun 20ms\ntimeout S2\nuntil S2.role == "leader"\n'
+    'request b=2 to S2 from C2 wait\nuntil committed("b=2")\nheal\nuntil logs_agree\nrun 60ms',
 }
 """Scenarios for the variants that violate a property and have no script."""

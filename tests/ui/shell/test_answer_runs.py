@@ -83,6 +83,7 @@ BUG_FACTS = {
     "log_not_persisted": ("loses Ann", "loses"),
     "corrupt_state_ignored": ("restarts", "same term"),
     "ack_before_commit": ("doesn't get a ticket yet", "same seat"),
+    "result_matched_by_index": ("doesn't get a ticket yet", "same seat"),
     "no_sessions": ("booking again", "two seats"),
     "read_unconfirmed": ("S1 answers", "stale value"),
     "read_before_own_commit": ("0 seats", "stale value"),

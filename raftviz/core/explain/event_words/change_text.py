@@ -45,7 +45,7 @@ _REASON_FIRST = Kind.REJECTION, Kind.GIVE_UP, Kind.PRE_ELECTION
 
 _SAYING_MORE = (
     why.STAY_LEADER, why.STEP_DOWN_IN_TERM, why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG,
-    why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE, why.GATHER,
+    why.DELETE_ENTRIES, why.DELETE_BEFORE_CONFLICT, why.INSTALL_AND_DELETE, why.GATHER, why.RETURN_TO_TERM,
 )  # fmt: skip
 """The sentences of these reasons say more than the wording of their change, such as what a bug did."""
 

@@ -176,7 +176,7 @@ def stepped_down(past: RunPast, event: int) -> WhyAnswer:
         return page(
             tell(past, template, event, me=me), missed, rule=because.reason, roll_call=roll_call
         )
-    if because := record.find(extensions.LEAVE_CLUSTER, why.STEP_DOWN_IN_TERM):
+    if because := record.find(extensions.LEAVE_CLUSTER, why.STEP_DOWN_IN_TERM, why.RETURN_TO_TERM):
         cause = removal(then, me, me) or changed_rule(then, me)
         return page(WhyFragment(reason_title(because), (event,)), cause, rule=because.reason)
     if (

@@ -50,6 +50,7 @@ _RESULTS = (
     (_if(*_WIN, "add_vote", "accepts_term"), why.WIN_ELECTION),
     (_by("vote_in_term"), why.STEP_DOWN),
     (_by("steps_down"), why.STEP_DOWN_IN_TERM),
+    (_by("term_after_stale_response"), why.RETURN_TO_TERM),
     (_by("adopts_term", "steps_down"), why.STAY_LEADER),
     (_unless("keeps_leading"), extensions.LOSE_QUORUM),
     (_if("accepts_leader"), why.FOLLOW_LEADER, why.HEAR_HEARTBEAT),

@@ -134,6 +134,11 @@ class RulePhrases:
         role = "steps down" if result else "stays leader"
         return StepPhrase(f"term {_sign(message.term, leader.current_term)}", effect=role)
 
+    def term_after_stale_response(
+        self, result: int, term: int, _: ServerMessage
+    ) -> StepPhrase | None:
+        return None if result == term else StepPhrase("compares with its request's term")
+
     def vote_in_term(self, result: int, voted_for: int, old: int, new: int) -> StepPhrase | None:
         kept = f"keeps its vote for {self.naming.name(result)}"
         if new != old:
@@ -252,6 +257,9 @@ class RulePhrases:
     def may_answer(self, result: bool, index: int, commit_index: int) -> StepPhrase:
         response = "responds right away" if result else "no response yet"
         return StepPhrase(f"#{index} isn't committed: {response}")
+
+    def answers_by_index(self, result: bool) -> StepPhrase | None:
+        return StepPhrase("matches results to clients by index alone") if result else None
 
     # What a follower stores
 

@@ -108,6 +108,7 @@ CHOICES = (
         "old_entries_block": "old entries are never committed",
     }),
     Choice("answer-committed", {"ack_before_commit": "the leader answers right away"}),
+    Choice("answer-committed", {"result_matched_by_index": "results are matched by index alone"}),
     Choice("follower-commits", {
         "commit_min_log_len": "followers commit unchecked entries",
         "commits_stored_entries": "followers commit what they store",
@@ -137,6 +138,7 @@ CHOICES = (
     Choice("count-votes", {"votes_counted_not_set": "a duplicate vote counts twice"}),
     Choice("follow-leader", {"candidate_stays_after_rejection": "a candidate continues if logs differ"}),
     Choice("ignore-stale", {"stale_response_accepted": "votes from an earlier term count"}),
+    Choice("ignore-stale", {"late_response_lowers_term": "a late response lowers the term"}),
     Choice("voted-for", {
         "vote_never_reset": "a new term doesn't clear the vote",
         "vote_reset_in_term": "following a leader clears the vote",

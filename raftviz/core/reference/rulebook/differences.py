@@ -143,7 +143,7 @@ _ALWAYS = (
         "Ignore responses from earlier terms",
         "If a response has `term` < `currentTerm`, drop it. Do the same if it answers a request you sent in an "
         "earlier term.",
-        (rules.accepts_term, handle_server_message),
+        (rules.accepts_term, rules.term_after_stale_response, handle_server_message),
         lesson="terms-and-heartbeats",
         implied="A request from an earlier term can also get a rejection with your current term. Such a rejection has "
         "no `conflictIndex`, so it doesn't make you back up.",

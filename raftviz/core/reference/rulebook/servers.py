@@ -173,7 +173,7 @@ _LEADERS = (
         "answer-committed",
         "Return a result only after committing and applying",
         "Once you've applied a client's entry (`lastApplied` ≥ its index), send the client the result.",
-        (rules.may_answer, apply_committed),
+        (rules.may_answer, rules.answers_by_index, apply_committed),
         seen_in=sends(messages.ClientResponse),
         section="§5.3, §8",
         implied="Remember the entry's index and term. If the entry you apply at that index has another term, another "

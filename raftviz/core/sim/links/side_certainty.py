@@ -31,7 +31,7 @@ _COUNTING_RULES = frozenset(DECIDING_RULES[Counted.VOTES] + DECIDING_RULES[Count
 _RULES_BESIDE_PROGRESS = frozenset({
     "may_answer", "execute", "applied_after_failure", "session_id", "confirmed_round", "read_index",
     "read_is_ready", "lease_is_valid", "begins_with_no_op", "must_persist", "first_write", "recovered",
-    "next_configuration", "may_change_members", "has_caught_up", "may_take_over",
+    "next_configuration", "may_change_members", "has_caught_up", "may_take_over", "answers_by_index",
 })  # fmt: skip
 """The rules in which a bug does not keep a connected quorum from committing."""
 

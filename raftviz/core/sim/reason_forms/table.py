@@ -45,7 +45,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
         Rewording(_LOG_RULE, "changed_rule"),
         Rewording(_DESCRIBED_LOG, "fact", replaces_exception=True),
         Rewording(by_own("vote_in_term", "election_term", "accepts_term", *_DISK_RULES), "fact"),
-        Rewording(by_own("vote_after_lost_quorum"), "fact"),
+        Rewording(by_own("vote_after_lost_quorum", "term_after_stale_response"), "fact"),
     ),
     why.REFUSE_VOTE_LOG_BEHIND: (
         Rewording(_LOG_RULE, "changed_rule"),
@@ -55,7 +55,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     why.REFUSE_VOTE_ALREADY_VOTED: (
         Rewording(by_own("may_vote"), "changed_rule"),
         Rewording(by_own("vote_in_term", "binding_vote", "first_write", "recovered"), "fact"),
-        Rewording(by_own("vote_after_lost_quorum"), "fact"),
+        Rewording(by_own("vote_after_lost_quorum", "term_after_stale_response"), "fact"),
     ),
     why.WIN_ELECTION: (
         Rewording(_WIN_RULE, "fact"),
@@ -108,7 +108,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     why.COMPACT: (Rewording(only_secret, "plain"),),
     why.INSTALL: (Rewording(by_own("needs_snapshot"), "plain"),),
     faults.PARTITION: (Rewording(by_any("replicated_index", "leader_commit_index"), "plain"),),
-    clients.DONE: (Rewording(by_any("may_answer"), "fact"),),
+    clients.DONE: (Rewording(by_any("may_answer", "answers_by_index"), "fact"),),
     clients.RETRY: (Rewording(by_any("execute", "session_id"), "plain"),),
     clients.COPY_ARRIVED: (Rewording(by_any("execute", "session_id"), "plain"),),
     # Pre-votes

@@ -277,6 +277,8 @@ def is_without_effect(rules: Rules, state: SearchedServer, source: int, message:
         return False
     if rules.accepts_term is not RULES.accepts_term:
         return False
+    if rules.term_after_stale_response is not RULES.term_after_stale_response:
+        return False
     # After a crash, the server continues with the term on its disk, which can be lower.
     term = min(state.server.current_term, state.durable.current_term)
     if message.term != term:

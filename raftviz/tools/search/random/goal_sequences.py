@@ -223,6 +223,17 @@ def _late_request_to_deposed_leader(rng: RandomSource, world: World) -> Move:
     return (split, *asked, *elected, *deposed, acts.Release(late), round_us)
 
 
+def _replace_awaited_entry(rng: RandomSource, world: World) -> Move:
+    """Let a client wait on an isolated leader, while a new leader commits another command at that index."""
+    servers = _leader_first(rng, world)
+    if len(servers) < 3:
+        return ()
+    (old, new, *_), round_us = servers, _round_us(world)
+    awaited = acts.Partition(((old,),)), acts.Request(random_command(rng, world), old, waits=True)
+    replaced: Move = acts.Timeout(new), 2 * round_us, *_requests(rng, world, new), 2 * round_us
+    return (*awaited, *replaced, acts.Heal(), acts.Timeout(new), 3 * round_us)
+
+
 _MEMBERS = ExtensionRun((_change_members, _change_members, _remove_isolated_leader), {})
 _READS = {"reads": "index"}
 
@@ -250,6 +261,7 @@ _RARELY_NEEDED: Mapping[str, ExtensionRun] = {
     "vote_after_lost_quorum": ExtensionRun(
         (_late_request_to_deposed_leader,), {"check_quorum": True, "no_op": False}
     ),
+    "answers_by_index": ExtensionRun((_replace_awaited_entry,), {"no_op": False}),
     "needs_snapshot": ExtensionRun((_late_snapshot,), {"chunk": 100_000}),
     "retains_suffix": ExtensionRun(
         (_send_short_snapshot,), {"pipeline": 4, "batch": 1, "chunk": 100_000}

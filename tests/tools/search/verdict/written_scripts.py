@@ -188,6 +188,23 @@ _ON_THE_WHITEBOARD = {
         elect S2 with S3
         request book Eve to S2
         copy S2 -> S3""",
+    "result_matched_by_index": """3
+        elect S1 with S2
+        request book Ann to S1
+        elect S2 with S3
+        request book Bob to S2
+        copy S2 -> S3
+        copy S2 -> S1""",
+    "late_response_lowers_term": """3
+        elect S1 with S2
+        elect S2 with S3
+        copy S1 -> S3 but hold response
+        elect S3 with S1
+        request book Ann to S3
+        copy S3 -> S1
+        release AppendEntriesResponse S3 -> S1
+        request book Bob to S2
+        copy S2 -> S1""",
     "commit_index_decreases": """3 snapshot_every=1
         elect S1 with S2
         request book Ann to S1
