@@ -122,10 +122,9 @@ def _true_lines(row, hosts, moment, ring):
     is_displaced = (
         named and row.note and (row.note.harm_lines or _DECISION.search(row.note.lines[0]))
     )
-    is_displaced = is_displaced or (row.note and "can't win" in row.note.lines[0])
-    counts = (
-        [] if is_displaced else [*_votes(host, members, named, _is_defeated(host, hosts, moment))]
-    )
+    has_lost = row.note and any("can't win" in line for line in row.note.lines)
+    is_defeated = has_lost or _is_defeated(host, hosts, moment)
+    counts = [] if is_displaced else [*_votes(host, members, named, is_defeated)]
     if not (row.note and row.note.harm_lines):
         counts += _leader_counts(host, members, moment, named)
     if not (changes or _log(host).snapshot_index) and host.id not in members.members:

@@ -251,7 +251,10 @@ def test_a_candidate_sees_its_votes_in_the_servers_and_their_number() -> None:
     table = table_at(deciding("majority")[0])
     notes = [row.note.lines[0] for row in table.rows if row.note]
     votes = notes.count("✓ voted for you") + 1
-    assert table.rows[table.place_of(table.you)].note.lines[0].startswith(f"{votes} vote")
+    assert (
+        table.rows[table.place_of(table.you)].note.lines[0]
+        == f"{votes + 1} votes including this reply"
+    )
 
 
 @pytest.mark.parametrize(("topic", "is_shown"), [("consistency", False), ("leader-commit", True)])
@@ -328,9 +331,9 @@ HELD = "elect S5 with S4 but hold response"
 @pytest.mark.parametrize(
     ("moves", "title", "names"),
     [
-        (HELD, "votes including this reply", ("S5", "S4")),
+        ("elect S5 with S4", "votes including this reply", ("S5", "S4")),
         (f"{HELD}; duplicate {VOTE}; release {VOTE}", "votes including this reply", ("S5", "S4")),
-        (f"{HELD}; timeout S5", "votes so far", ("S5",)),
+        (f"{HELD}; timeout S5; release {VOTE}", "votes so far", ("S5",)),
     ],
     ids=["new", "duplicate", "stale"],
 )

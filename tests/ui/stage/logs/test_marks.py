@@ -301,7 +301,7 @@ LOST = "elect S1 with S2 S3; request x=1 to S1; copy S1 -> S2 S3; elect S5 with 
 
 @pytest.mark.parametrize("later", ["", "elect S3"])
 def test_a_candidate_that_cannot_win_never_seems_to_need_just_another_vote(later):
-    assert after(f"{LOST}; {later}").rows[4].note.lines == ("S5 can't win",)
+    assert after(f"{LOST}; {later}").rows[4].note.lines == ("votes from S4 S5", "S5 can't win")
 
 
 def test_a_lost_election_does_not_move_the_buttons_of_the_next_one():

@@ -54,7 +54,7 @@ def note_of(state: StageState, host: Host, news: Lines) -> RowNote | None:
     # A candidate's count gives way only if its tally on the ring names the voters anyway.
     count_gives_way = (harm or news) and host.id in state.named_tallies
     is_defeated = any(isinstance(line, DefeatPart) for line in news)
-    count = () if count_gives_way or is_defeated else tuple(vote_count(state, host))
+    count = () if count_gives_way else tuple(vote_count(state, host, is_defeated=is_defeated))
     if not harm:
         lines = _with_waits(state, host, count + news, has_news=bool(news))
         return RowNote(lines) if lines else None

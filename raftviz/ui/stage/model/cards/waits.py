@@ -46,7 +46,7 @@ class CountPart(NotePart):
 
 
 class DefeatPart(NotePart):
-    """Says that a candidate can't win. It replaces the count, which would suggest that it still can."""
+    """Says that a candidate can't win. Its count then mustn't say how many more votes it needs."""
 
     __slots__ = ()
 
@@ -86,8 +86,8 @@ def has_lost_election(state: StageState, host: Host) -> bool:
     )
 
 
-def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
-    """If a server is a candidate, yield whose votes it has, and how many more it needs."""
+def vote_count(state: StageState, host: Host, *, is_defeated: bool = False) -> Iterator[NotePart]:
+    """If a server is a candidate, yield whose votes it has, and how many more it needs unless it has lost."""
     if "votes" not in state.details or not is_candidate(host):
         return
     server = host.server
@@ -98,7 +98,7 @@ def vote_count(state: StageState, host: Host) -> Iterator[NotePart]:
         return
     cluster = known_cluster(state.moment, host.id)
     (count,) = counts_at(state.moment, host).values()
-    is_defeated = has_lost_election(state, host)
+    is_defeated = is_defeated or has_lost_election(state, host)
     if _is_on_ring(state, server, count):
         if _tells_need(state, count) and not is_defeated:
             yield _need(count, noun)
