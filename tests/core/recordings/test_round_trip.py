@@ -34,6 +34,7 @@ from tests.core.recordings.recording_builder import (
     read_bytes,
     write_recording,
 )
+from tests.core.sim.whiteboards import board
 from tests.core.sim.worlds import a_world, do, flights, led_by, played, run
 from tests.random_runs import runs
 from tests.tools.search.random_run import WITH_RULES, RandomRun, run_random
@@ -400,3 +401,9 @@ def test_the_search_of_a_client_is_the_same_after_writing_and_reading() -> None:
     do(world, "partition S1 S2 S3", "request x=1 to S2")
     run(world, 1000)
     assert_round_trip(world.history)
+
+
+def test_the_clients_that_a_bug_remembers_by_index_are_recorded() -> None:
+    session = board("elect S1 with S2; request a=1 to S1", "3\nvariant result_matched_by_index")
+    assert session.moment.state.hosts[1].server.waiting_clients
+    assert_round_trip(session.history)
