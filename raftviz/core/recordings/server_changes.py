@@ -178,6 +178,9 @@ _CONVERTERS = {
     "voted_for": convert.SERVER_OR_NOBODY,
     "leader": convert.SERVER_OR_NOBODY,
     "flow": convert.by_server(Converter(_read_window, _WINDOW.write)),
+    "waiting_clients": convert.several(
+        convert.object_of(roles.WaitingClient, client=convert.ADDRESS)
+    ),
     "batch_us": convert.TIME_OR_NEVER,
     "applies": convert.several(
         convert.object_of(
