@@ -313,7 +313,13 @@ class DirectiveParser:
         return Notes(directive.line, unescaped(directive.whole_text))
 
     def _bugfix(self, directive: Directive) -> Block:
-        bug, _, correct = "\n".join(map(str.rstrip, directive.lines)).partition("\n---\n")
+        # A line ``was:`` has left an empty line below the line that it belongs to.
+        lines = (
+            line
+            for at, line in enumerate(directive.lines)
+            if line or at - 1 not in directive.first_wordings
+        )
+        bug, _, correct = "\n".join(map(str.rstrip, lines)).partition("\n---\n")
         if not (bug.strip() and correct.strip()):
             message = (
                 "“{bugfix}” needs the code with the bug, then a “---” line, then the correct code"

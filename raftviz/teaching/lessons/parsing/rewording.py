@@ -37,6 +37,7 @@ QUOTED = "after “was:”, give the original wording of each quoted text in the
 _QUESTIONS = ("predict", "point", "decide", "case")
 _WITH_SENTENCE = (*_QUESTIONS, "futures", "measure", "sliders", "until", "play")
 _WITH_STATEMENTS = ("do", "play", "solution", "sliders", "idea")
+_REWORDABLE = (*_WITH_SENTENCE, *_WITH_STATEMENTS, "bugfix")
 
 _ANSWER = re.compile(rf"\s*(?:\(?\d+[.)]|\S)\s*(?:\[\s?\S?\s?\]\s*)?{TEXT_AND_SETTINGS}", re.DOTALL)
 _MARK = re.compile(r"^(?:-\s+)?(?:\[\s?\S?\s?\]\s+)?")
@@ -55,7 +56,7 @@ class _Rewording(NamedTuple):
 
 def _rewordings(directive: Directive) -> Iterator[_Rewording]:
     """Yield the lines ``was:`` of a directive. In free text, such a line is only text."""
-    if directive.name not in (*_WITH_SENTENCE, *_WITH_STATEMENTS) or not WAS.search(directive.text):
+    if directive.name not in _REWORDABLE or not WAS.search(directive.text):
         return
     if directive.name in _QUESTIONS:
         lines = joined_lines(with_hyphens(directive), (), {})
@@ -80,6 +81,8 @@ def _mistake(name: str, above: str, words: str) -> str:
     """Return why these words can't be the first wording of the line above, or "" if they can."""
     if not above:
         return "" if name in _WITH_SENTENCE else MISPLACED
+    if name == "bugfix":
+        return ""
     if name == "predict" and OPTION_START.match(above):
         return "" if words else EMPTY
     if name in _WITH_STATEMENTS and _WITH_CAPTION.match(above):
@@ -150,7 +153,9 @@ def _first_lines(directive: Directive, written: Sequence[str]) -> list[str]:
 
 
 def _restored(name: str, text: str, words: str) -> str:
-    """Return an answer, a comment or a statement with these words instead of its own."""
+    """Return an answer, a comment, a statement or a line of code with these words instead of its own."""
+    if name == "bugfix":
+        return words
     if name == "predict" and (answer := _ANSWER.fullmatch(text)):
         return text[: answer.start("text")] + words + answer["settings"]
     if comment := re.match(r"\s*#+\s*", text):
