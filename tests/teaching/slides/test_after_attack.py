@@ -5,6 +5,7 @@ import pytest
 from raftviz.teaching.lessons.running.attacks import solution_attack
 from raftviz.teaching.lessons.running.rule_trials import try_rule
 from raftviz.teaching.slides.what_if.after_attack import with_recovery
+from raftviz.ui.teaching.lessons.control.fix_stories import shown_replay
 from tests.teaching.lessons.sample_fixes import ATTACK, BODY, CLOCK_ATTACK, FIX, HEAD
 from tests.teaching.lessons.sample_lessons import lesson
 
@@ -32,10 +33,20 @@ elect S2 with S3 S4
 """
 
 
-def replay_of(body, head=HEAD):
+def trial_of(body, head=HEAD):
     read = lesson(body, head)
     fix = next(step.fix for step in read.steps if step.fix)
-    return try_rule(fix, fix.rafts_option, solution_attack(read, fix)).replay
+    return try_rule(fix, fix.rafts_option, solution_attack(read, fix))
+
+
+def replay_of(body, head=HEAD):
+    return trial_of(body, head).replay
+
+
+@pytest.mark.parametrize(("setting", "recovers"), [("", True), ("recovery: no\n", False)])
+def test_an_author_can_end_the_story_with_the_attack(setting, recovers):
+    trial = trial_of(ATTACK + FIX.replace("failed:", f"{setting}failed:", 1))
+    assert (len(shown_replay(trial).stops) > len(trial.replay.stops)) == recovers
 
 
 def test_a_rule_that_has_stopped_an_election_still_elects_a_leader():

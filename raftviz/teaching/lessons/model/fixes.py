@@ -37,6 +37,8 @@ class Fix(Block):
     """What is true when the attack has failed, such as “Bob keeps his seat.”"""
     attack: str = ""
     """The id of the step whose task was the attack. If empty, it's the last step won under a bug."""
+    recovers: bool = attrs.field(default=True, repr=False)
+    """Whether the cluster goes on to do its job once Raft's rule has stopped the attack."""
 
     @property
     def rafts_option(self) -> RuleOption:

@@ -27,7 +27,7 @@ from raftviz.teaching.lessons.parsing.question_lines import OPTION_START, joined
 
 MOST_RULES = 5
 
-_SETTINGS = ("attack", "failed")
+_SETTINGS = ("attack", "failed", "recovery")
 _OPTION_SETTINGS = ("rule", "because", "believes", "failed")
 _OPTION = re.compile(r"-\s*(?:\[\s?(?P<mark>[xX]?)\s?\])?(?P<rest>.*)")
 _OPTION_SETTING = re.compile(r"`(\w+)[:：]([^`]*)`")
@@ -65,7 +65,8 @@ def parse_fix(
         )
     options = tuple(_option(directive, at, found, cluster, ideas) for at, found in listed.items())
     attack = settings.get("attack", ("", 0))[0].removeprefix("#")
-    return Fix(directive.line, directive.sentence, options, unescaped(failed), attack)
+    recovers = directive.is_yes(settings, "recovery", "yes")
+    return Fix(directive.line, directive.sentence, options, unescaped(failed), attack, recovers)
 
 
 def _option(

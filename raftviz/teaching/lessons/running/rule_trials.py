@@ -89,6 +89,8 @@ class RuleTrial:
     counter: PlayedAttack | None = None
     survived: tuple[tuple[RuleOption, PlayedAttack], ...] = ()
     """For Raft's rule: the wrong rules, each with the attack that beats it and fails here."""
+    recovers: bool = False
+    """Whether the replay is shown with its recovery. See ``Fix.recovers``."""
 
 
 class FixTrials:
@@ -117,7 +119,8 @@ def try_rule(fix: Fix, option: RuleOption, attack: Attack) -> RuleTrial:
         return RuleTrial(option, RuleOutcome.HARM, replay)
     replay = attrs.evolve(replay, ending=fix.failed)
     if option.is_rafts:
-        return RuleTrial(option, RuleOutcome.HOLDS, replay, survived=(*_survived(fix, attack),))
+        survived = (*_survived(fix, attack),)
+        return RuleTrial(option, RuleOutcome.HOLDS, replay, None, survived, fix.recovers)
     counter = attrs.evolve(refuting_run(option), labels=_labels(option, attack))
     outcome = RuleOutcome.COUNTERED if counter.violations else RuleOutcome.STUCK
     return RuleTrial(option, outcome, replay, counter)

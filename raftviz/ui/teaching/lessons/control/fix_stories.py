@@ -74,8 +74,8 @@ def run_at_end(
 
 
 def shown_replay(trial: RuleTrial) -> PlayedAttack:
-    """Return the replay of the attack. Under Raft's rule, the cluster goes on to do its job."""
-    return with_recovery(trial.replay) if trial.option.is_rafts else trial.replay
+    """Return the replay of the attack. Under Raft's rule, the cluster can go on to do its job."""
+    return with_recovery(trial.replay) if trial.recovers else trial.replay
 
 
 def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideStory]:
