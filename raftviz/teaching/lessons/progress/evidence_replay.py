@@ -211,7 +211,7 @@ class ChangePlayer:
                 raise ReplayError(f"it has more than {MAX_EVENTS:,} events")
             if self._changes_left < 0:
                 raise ReplayError(f"it has more than {MAX_CHANGES:,} moves and actions")
-            if change.kind != "next":
+            if needs_travel(run, change):
                 self.travel(run.session, change)
             change_progress(run, change)
 
@@ -247,6 +247,15 @@ class ChangePlayer:
         if len(world.branch) != events or not world.time_us <= time_us <= world.next_us():
             raise ReplayError("its event times don't match the simulation")
         world.time_us = time_us
+
+
+def needs_travel(run: LessonRun, change: ProgressChange) -> bool:
+    """Return whether a replay has to go to a change's position first.
+
+    An answer can reveal itself at once, and the step can then rewind to before the position of its "reveal".
+    """
+    is_past = change.kind == "reveal" and run.current.hidden_answer is None
+    return change.kind != "next" and not (is_past and change.kept > len(run.session.branch))
 
 
 def _begin(run: LessonRun, number: float) -> None:

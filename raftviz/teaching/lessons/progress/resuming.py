@@ -16,6 +16,7 @@ from raftviz.teaching.lessons.progress.evidence_replay import (
     ChangePlayer,
     before_correction,
     change_progress,
+    needs_travel,
 )
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.running.challenge import is_in
@@ -174,7 +175,7 @@ def _play(run: LessonRun, player: ChangePlayer, change: ProgressChange, place: L
     number, step = run.number, run.current
     step.is_solved_by_lesson, step.is_skipped = number in place.solved, number in place.skipped
     step.has_lost_moves = number in place.lost_moves
-    if change.kind != "next":
+    if needs_travel(run, change):
         _travel(run, player, change)
         if step.is_solved_by_lesson:
             run.blocks.lesson_events.append((run.session.branch, change.kept, change.events))

@@ -256,3 +256,29 @@ class TestEarlierReleases:
         for ids in archived_ids(archive):
             edition = edition_of(archived_text(archive, ids.name).encode())
             assert archived_edition(ids.name, edition), ids.name
+
+
+class TestStepThatRewindsAfterItsQuestion:
+    BODY = (
+        '# Rewind\n\nA text.\n```{do}\nbookmark "early"\nrun 500ms\n```\n'
+        + question("Is S1 down?")
+        + '\nLet\'s go back.\n```{do}\nbranch "again" from "early"\n```\n'
+        + task("S5")
+        + LEFT
+    )
+
+    @pytest.fixture
+    def student(self) -> Student:
+        student = Student(text_of(self.BODY).parse())
+        student.answer(1)
+        student.crash(5)
+        leave(student)
+        return student
+
+    def test_it_resumes(self, student):
+        resume(student, self.BODY)
+        assert student.run.current.is_done
+
+    def test_its_task_earns_its_points(self, student):
+        result = student.replayed()
+        assert (len(result.tasks), result.problem) == (1, "")
