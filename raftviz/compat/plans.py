@@ -76,7 +76,9 @@ def _text_of_replaced_step(name: str, step: str) -> str:
     installed = {summary.name: summary.ids for summary in shipped_summaries()}
     if name in installed and (not step or step in installed[name].steps):
         return ""
-    for text, ids in _with_step(name, step, archives.editions_since(12)):
+    found = _with_step(name, step, archives.editions_since(12))
+    # An edition with the step itself comes before a later one that only inherited its id.
+    for text, ids in sorted(found, key=lambda edition: step not in edition[1].steps):
         heir = installed.get(ids.name)
         if heir is None or (step and ids.former_steps.get(step, step) not in heir.steps):
             return text

@@ -15,14 +15,15 @@ from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.teaching.slides.lesson_copies import with_lessons
 from raftviz.teaching.slides.preparation import preparing
 from raftviz.teaching.slides.stop_choices import read_choices
+from tests.teaching.lessons.sample_lessons import shipped_ids
 
 pytestmark = pytest.mark.usefixtures("shipped")
 
 NAME = "replicating-a-command"
 
 
-def plan(edition="", start="1 min", others="", stop="5"):
-    stops = f"  ```{{stops}} {edition}\n  an-entry {stop}: Mine.\n  ```\n"
+def plan(edition="", start="1 min", others="", stop="5", step="an-entry"):
+    stops = f"  ```{{stops}} {edition}\n  {step} {stop}: Mine.\n  ```\n"
     return read_plan(f"---\ntitle: A\n---\n- {start}: [B](lesson:{NAME})\n{stops}{others}".encode())
 
 
@@ -87,7 +88,12 @@ class TestAfterTheLessonHasChanged:
 
     def test_installed_stops_follow_the_lesson(self, change):
         changed = change()
-        assert shown_text(plan("installed", stop="start").slides[0]) == changed
+        (slide,) = plan("installed", stop="start", step=shipped_ids(NAME).steps[0]).slides
+        assert shown_text(slide) == changed
+
+    def test_installed_stops_keep_a_step_that_was_replaced(self):
+        (slide,) = plan("installed", stop="start").slides
+        assert shown_text(slide) == archived_text("fifteenth", NAME)
 
     def test_current_stops_keep_the_last_archive(self, change):
         change()
@@ -102,7 +108,7 @@ class TestAfterTheLessonHasChanged:
 
     def test_a_saved_plan_keeps_a_lesson_that_no_archive_has(self, change):
         seen = change()
-        saved = with_lessons(plan("installed", stop="start"), ()).text
+        saved = with_lessons(plan("installed", stop="start", step="a-later-step"), ()).text
         assert change() != seen
         assert shown_text(read_plan(saved.encode()).slides[0]) == marked_as_copy(NAME, seen)
 
