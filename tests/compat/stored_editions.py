@@ -15,6 +15,18 @@ import pytest
 
 EDITIONS = (12, 13, 14, 15)
 
+REBUILT_LESSONS = (
+    "a-leader-falls",
+    "replicating-a-command",
+    "repairing-a-follower",
+    "who-may-lead",
+    "what-is-committed",
+    "what-must-be-on-disk",
+    "pre-vote-and-check-quorum",
+    "snapshots",
+)
+"""These lessons were rebuilt after edition 15, so no stored place in them has moves to keep."""
+
 SAMPLES = {
     15: {
         *("a-leader-falls", "replicating-a-command", "what-is-committed"),

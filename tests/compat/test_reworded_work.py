@@ -22,7 +22,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.preparation import lesson_slide, preparing
 from tests.compat import stored_meaning
 from tests.compat.reworded_texts import NEW, reworded, reworded_plan
-from tests.compat.stored_editions import stored, unpacked
+from tests.compat.stored_editions import REBUILT_LESSONS, stored, unpacked
 from tests.teaching.homework.page_items import page_items
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -32,6 +32,18 @@ SAMPLE_LESSON, SAMPLE_PLAN = "partitions", "three-steps"
 PLACES = stored(EDITION, "places")
 
 CHANGED_STEPS = {
+    "why-agree": {"which-side-may-sell"},
+    "split-votes": {
+        "if-all-had-the-same-patience",
+        "two-at-the-same-instant",
+        "you-are-chance",
+        "random-timers-race",
+    },
+    "batching-and-pipelining": {
+        "batching-several-commands-in-one-request",
+        "many-clients",
+        "measured-throughput",
+    },
     "partitions": {
         "news-of-a-commit",
         "the-cut-heals",
@@ -44,7 +56,6 @@ CHANGED_STEPS = {
         "summary",
         "it-really-happened-jetcd",
     },
-    "snapshots": {"summary-of-snapshots", "a-second-snapshot", "it-really-happened-consul-2019"},
 }
 """The edition's steps that have been rebuilt or moved, so a place in them has no moves to keep."""
 
@@ -141,7 +152,10 @@ def test_each_question_keeps_its_id_and_the_order_of_its_answers(reword_course):
     assert questions() == before
 
 
-@with_lessons
+@pytest.mark.parametrize(
+    "lesson",
+    sampled((name for name in PLACES["Jan"] if name not in REBUILT_LESSONS), SAMPLE_LESSON),
+)
 def test_each_place_keeps_its_moves_and_answers(progress, reword_course, lesson):
     before = places(progress, lesson)
     reword_course()

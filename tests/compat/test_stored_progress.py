@@ -29,41 +29,54 @@ from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX
 from tests.compat import stored_meaning, stored_results
-from tests.compat.stored_editions import EDITIONS, case, stored, unpacked, with_keys
+from tests.compat.stored_editions import (
+    EDITIONS,
+    REBUILT_LESSONS,
+    case,
+    stored,
+    unpacked,
+    with_keys,
+)
 from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
+_CHANGED_AFTER_15 = {
+    *("if-all-had-the-same-patience", "you-are-chance", "random-timers-race"),
+    *("many-clients", "measured-throughput"),
+}
+
 REBUILT_STEPS = {
     12: {"the-cut-heals"},
     13: {"the-cut-heals", "the-same-story-with-sessions"},
-    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions"},
-    15: set(),
+    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions", "which-side-may-sell"}
+    | _CHANGED_AFTER_15,
+    15: _CHANGED_AFTER_15,
 }
 """Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
 
-_ANSWERED = [["answer"], ["reveal"]]
+_DISKS = "disks-that-the-seller-knows-of"
 
 LONGER_STEPS = {
-    (14, "reading-the-responses"): {"step": "reading-the-diagram", "moves": [["play"], ["play"]]},
+    (14, "reading-the-responses"): {
+        "step": "reading-the-diagram",
+        "moves": [["play"], ["play"]],
+        "question": _DISKS,
+    },
     (14, "shorter-election-timeouts"): {"question": "gap-between-two-timeouts"},
-    (14, "try-it-again"): {
-        "question": "s1-counts-a-current-entry",
-        "position": stored(14, "places")["Ned"]["what-is-committed"]["position"],
-    },
-    (14, "the-other-future"): {"step": "try-it-again", "moves": [["play"], *_ANSWERED]},
-    (14, "a-vote-is-a-promise-too"): {
-        "question": "save-the-entry",
-        "position": "13 events, 1 in flight | t1 v1 l1 c0 1 | t1 v1 l0 c0 - | t0 v0 l0 c0 -",
-    },
-    (14, "not-yet"): {"step": "a-vote-is-a-promise-too", "moves": _ANSWERED * 2},
 }
 """How a place differs today because its step has been merged or has got another question."""
 
 ADDED_STEPS = {edition: {"the-old-leader-tries-again"} for edition in (12, 13, 14)} | {15: set()}
 """The steps each edition is missing. They count as finished if a student's place lies after them."""
+
+FINISHED_IN_12 = {
+    ("Jan", "what-must-be-on-disk"),
+    ("Gus", "pre-vote-and-check-quorum"),
+    ("Kim", "pre-vote-and-check-quorum"),
+}
+"""These students have a place in a lesson that counts as finished. It stays finished, even with new steps."""
 
 _DELETED = "click-every-entry-that-will-be-deleted-if-any"
 
@@ -74,8 +87,30 @@ _OF_LESSON_7 = {
 
 _OF_LESSON_13 = {"ticket-for-a-late-repetition": {"ticket-for-a-late-repetition": [0, True]}}
 
-ANSWERED_BY_LESSON = {12: _OF_LESSON_7, 13: _OF_LESSON_7 | _OF_LESSON_13, 14: {}, 15: {}}
+_OF_LESSON_18 = {
+    "you-are-s1-and-want-to-finish-early-click-every-entry-for-your-third-request-to-s2": {
+        "where-the-third-request-ends": [2, True]
+    }
+}
+
+ANSWERED_BY_LESSON = {
+    12: _OF_LESSON_7,
+    13: _OF_LESSON_7 | _OF_LESSON_13,
+    14: _OF_LESSON_18,
+    15: _OF_LESSON_18,
+}
 """The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
+
+ADDED_ANSWERS = {
+    "three-servers-one-table": {_DISKS: [1, True]},
+    "servers-that-decide-alone": {_DISKS: [1, True]},
+    "which-side-may-sell": {_DISKS: [1, True]},
+    "does-anybody-notice": {_DISKS: [1, True]},
+    "two-at-the-same-time": {_DISKS: [1, True]},
+    "how-many-may-fail": {_DISKS: [1, True]},
+    "two-candidates-four-votes": {"how-servers-break-a-tie": [3, True]},
+}
+"""The steps after a question that was added since edition 15, with the answer that the lesson gives there."""
 
 
 with_editions = pytest.mark.parametrize("edition", EDITIONS)
@@ -142,8 +177,8 @@ def test_the_same_steps_are_finished(edition, work, student, lesson):
     ids = installed(lesson).parse().ids
     finished = progress(work, student).progress_in(ids).steps - ADDED_STEPS[edition]
     expected = stored(edition, "progress")[student]["steps"][lesson]
-    if (edition, student, lesson) == (12, "Jan", "what-must-be-on-disk"):
-        expected = ids.steps  # A finished lesson stays finished, even with a new Fix it.
+    if edition == 12 and (student, lesson) in FINISHED_IN_12:
+        expected = ids.steps
     assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
 
 
@@ -179,27 +214,6 @@ def test_the_window_opens_a_place_at_its_step(edition, work, tmp_path, lessons, 
     assert opened in (left.number, left.following)
 
 
-@pytest.mark.parametrize("edition", [14])
-@pytest.mark.parametrize("lesson", ["a-leader-falls", "who-may-lead"])
-def test_a_fix_before_the_place_is_offered_and_not_counted(
-    edition, work, tmp_path, lessons, lesson
-):
-    places = stored(edition, "places")
-    steps = installed(lesson).parse().ids.steps
-    fix = steps.index("fix-it")
-    student = next(name for name in places if places[name][lesson]["step"] == steps[fix + 1])
-    shutil.copy(work / "progress.sqlite", tmp_path)
-    store = lessons.progress.store = progress(tmp_path, student)
-    assert lessons.resume(lesson)
-    opened, notice = lessons.run.number, lessons.active.notice
-    lessons.steps.go(fix)
-    is_open, finished = not lessons.run.current.is_done, store.progress_in(lessons.run.lesson.ids)
-    lessons.close()
-    assert (opened, notice) == (fix + 1, UNTRIED_FIX.format(number=fix + 1, title="Fix it"))
-    assert is_open
-    assert "fix-it" not in finished.steps
-
-
 @pytest.mark.parametrize(("edition", "student"), [(12, "Fay"), (12, "Kim")])
 def test_a_step_with_another_cluster_keeps_no_progress(work, student):
     """Step 5.3 has another run, to which the stored progress does not apply."""
@@ -223,10 +237,10 @@ def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, st
     # Opening a last step without work finishes the lesson, so it has no progress to keep.
     resumable = {step.id for step in steps} | ({last.id} if last.has_work else set())
     expected = expected | LONGER_STEPS.get((edition, expected["step"]), {})
-    if expected["step"] not in resumable - REBUILT_STEPS[edition]:
+    if expected["step"] not in resumable - REBUILT_STEPS[edition] or lesson in REBUILT_LESSONS:
         assert resumed is None
         return
-    answers = {}
+    answers = dict(ADDED_ANSWERS.get(expected["step"], {}))
     for question, answer in expected["answers"].items():
         answers |= ANSWERED_BY_LESSON[edition].get(question, {question: answer})
     assert resumed == expected | {"answers": answers}

@@ -30,6 +30,7 @@ from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 from tests.compat import stored_meaning
+from tests.compat.stored_editions import REBUILT_LESSONS
 from tests.teaching.homework.page_items import page_items
 from tests.ui.teaching.export.pages import block_of
 
@@ -40,52 +41,35 @@ FILES = Path(__file__).parents[1] / "data" / "homework-7"
 REWRITTEN = {
     "Eve": (
         "why-agree",
+        "split-votes",
         "reads-with-read-index",
         "election-timeouts",
         "partitions",
-        "what-is-committed",
         "why-raft-is-safe",
         "clients",
-        "snapshots",
         "changing-members",
     ),
     "Fay": (
-        "what-must-be-on-disk",
-        "pre-vote-and-check-quorum",
         "election-timeouts",
         "partitions",
         "reads-with-read-index",
         "split-votes",
         "reads-with-leases",
-        "replicating-a-command",
         "why-raft-is-safe",
         "clients",
-        "snapshots",
         "changing-members",
     ),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
 REPLACED_QUESTIONS = {
-    "what-is-committed": ("who-can-win-after-three-copies", "copies-that-protect-an-old-entry", 1),
-    "why-agree": ("who-may-continue", "which-side-may-sell", 1),
-    "batching-and-pipelining": (
-        "decide-appendentriesresponse-s2-s1",
-        "commit-after-a-lost-response",
-        2,
-    ),
-}
-"""A question before Fay's step, the question that has replaced it, and the answer that the lesson gives for her."""
-
-LONGER_STEP = {
-    "step": "only-two-links-fail",
-    "answers": {
-        "what-a-leader-does-with-a-higher-term": [2, True],
-        "which-rule-spares-the-election": [0, True],
-        "s5-asks-would-you-vote-for-me-click-every-server-that-should-say-yes": [4, True],
+    "who-may-continue": {"disks-that-the-seller-knows-of": 1, "which-side-may-sell": 1},
+    "decide-appendentriesresponse-s2-s1": {"commit-after-a-lost-response": 2},
+    "you-are-s1-and-want-to-finish-early-click-every-entry-for-your-third-request-to-s2": {
+        "where-the-third-request-ends": 2
     },
 }
-"""Eve's step in lesson 15 goes on after her answer today. The lesson answers the changed steps before it."""
+"""A question before Fay's step in lesson 1 or 18, and the answers that the lesson gives for her to today's questions."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Eve", "Fay"])
 
@@ -168,14 +152,14 @@ class TestProgress:
         self, work, student, lesson
     ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        expected = None if lesson in REWRITTEN[student] else stored("places")[student][lesson]
-        if student == "Fay" and lesson in REPLACED_QUESTIONS:
-            former, current, value = REPLACED_QUESTIONS[lesson]
-            answers = expected["answers"] | {current: [value, True]}
-            del answers[former]
+        is_rewritten = lesson in (*REWRITTEN[student], *REBUILT_LESSONS)
+        expected = None if is_rewritten else stored("places")[student][lesson]
+        if student == "Fay" and lesson in ("why-agree", "batching-and-pipelining"):
+            answers = dict(expected["answers"])
+            for former in answers.keys() & REPLACED_QUESTIONS:
+                del answers[former]
+                answers |= {id_: [value, True] for id_, value in REPLACED_QUESTIONS[former].items()}
             expected = expected | {"answers": answers}
-        if (student, lesson) == ("Eve", "pre-vote-and-check-quorum"):
-            expected = expected | LONGER_STEP
         assert stored_meaning.resumed_work(store, text) == expected
 
 

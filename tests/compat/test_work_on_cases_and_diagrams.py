@@ -26,6 +26,7 @@ from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.class_plan import Slide, read_plan
 from tests.compat import stored_meaning, stored_results
+from tests.compat.stored_editions import REBUILT_LESSONS
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -49,8 +50,13 @@ REBUILT_STEPS = {"the-cut-heals"}
 REMOVED_QUESTIONS = {"the-vote-from-the-majority"}
 """The questions whose steps no longer exist, so that a stored place resumes without their answers."""
 
-REPLACED_QUESTIONS = {"how-many-of-four-may-continue": {"which-side-may-sell": [1, True]}}
-"""A former question, and the answer that the lesson gives to the question in its place."""
+REPLACED_QUESTIONS = {
+    "how-many-of-four-may-continue": {
+        "disks-that-the-seller-knows-of": [1, True],
+        "which-side-may-sell": [1, True],
+    }
+}
+"""A former question, and the answers that the lesson gives to the questions that have been added instead."""
 
 with_progress = pytest.mark.parametrize("student", ["Ada", "Ben", "Dan", "Eve", "Fay", "Gus"])
 
@@ -158,7 +164,7 @@ class TestProgress:
     def test_a_place_keeps_its_progress(self, work, student, lesson):
         resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
         expected = stored("places")[student][lesson]
-        if expected["step"] in REMOVED_STEPS | REBUILT_STEPS:
+        if expected["step"] in REMOVED_STEPS | REBUILT_STEPS or lesson in REBUILT_LESSONS:
             assert resumed is None
             return
         by_lesson = ANSWERED_BY_LESSON.get(lesson, {})

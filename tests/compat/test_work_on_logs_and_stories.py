@@ -28,14 +28,15 @@ from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.class_plan import read_plan, read_plan_bytes
 from tests.compat import stored_meaning
+from tests.compat.stored_editions import REBUILT_LESSONS
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 FILES = Path(__file__).parents[1] / "data" / "homework-8"
 
 REWRITTEN = {
-    "Eve": ("replicating-a-command", "what-is-committed", "why-raft-is-safe", "figure-8"),
-    "Fay": ("replicating-a-command", "why-raft-is-safe", "changing-members"),
+    "Eve": ("why-raft-is-safe", "figure-8"),
+    "Fay": ("why-raft-is-safe", "changing-members"),
 }
 """The lessons in which the half-done steps of Eve and Fay have other directives today."""
 
@@ -117,12 +118,8 @@ class TestProgress:
         self, work, student, lesson
     ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
-        expected = None if lesson in REWRITTEN[student] else stored("places")[student][lesson]
-        if (student, lesson) == ("Fay", "what-is-committed"):
-            # The lesson has replaced a question before her step, and answers the new one for her.
-            answers = expected["answers"] | {"copies-that-protect-an-old-entry": [1, True]}
-            del answers["who-can-win-after-three-copies"]
-            expected = expected | {"answers": answers}
+        is_rewritten = lesson in (*REWRITTEN[student], *REBUILT_LESSONS)
+        expected = None if is_rewritten else stored("places")[student][lesson]
         if (student, lesson) == ("Eve", "changing-members"):
             # A step that lay ahead of her comes before her step today, so she continues there.
             assert left_step(store, text).following == 1

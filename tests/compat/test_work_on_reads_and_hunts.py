@@ -31,6 +31,7 @@ from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.class_plan import Slide, read_plan
 from tests.compat import stored_meaning, stored_results
+from tests.compat.stored_editions import REBUILT_LESSONS
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -39,10 +40,9 @@ FILES = Path(__file__).parents[1] / "data" / "homework-10"
 REWRITTEN = {
     ("Eve", "reads-with-read-index"),
     ("Fay", "reads-with-read-index"),
+    ("Eve", "split-votes"),
     ("Fay", "split-votes"),
     ("Eve", "reads-with-leases"),
-    ("Eve", "snapshots"),
-    ("Fay", "snapshots"),
 }
 """The students and lessons whose steps have another run today, and so lose their progress."""
 
@@ -139,9 +139,7 @@ class TestProgress:
     @with_progress
     def test_the_same_lessons_and_hunts_are_finished(self, work, student):
         finished = stored_meaning.finished_lessons(progress(work, student))
-        # The lesson no longer has the only step that was unfinished.
-        shortened = ["snapshots"] if student == "Fay" else []
-        assert finished == sorted([*stored("progress")[student]["finished"], *shortened])
+        assert finished == sorted(stored("progress")[student]["finished"])
 
     @with_progress
     def test_the_first_answers_stay(self, work, student):
@@ -172,14 +170,14 @@ class TestProgress:
         assert number is not None
         assert number == text.parse().ids.step_index(stored("places")[student][lesson]["step"])
 
-    def test_a_finished_step_that_was_rewritten_does_not_begin_again(self, work):
+    def test_a_lesson_that_several_updates_have_rebuilt_continues_at_its_first_new_step(self, work):
         left = left_step(progress(work, "Eve"), installed("reads-with-read-index"))
-        assert left.following == left.number + 1
+        assert (left.is_rebuilt, left.following) == (True, 1)
 
     @with_places("Eve", "Fay")
     def test_a_half_done_step_keeps_its_progress(self, work, student, lesson):
         resumed = stored_meaning.resumed_with_own_bug(progress(work, student), installed(lesson))
-        is_rewritten = (student, lesson) in REWRITTEN
+        is_rewritten = (student, lesson) in REWRITTEN or lesson in REBUILT_LESSONS
         expected = stored("places")[student][lesson]
         if (student, lesson) == ("Fay", "why-raft-is-safe"):
             # A question before her step was removed.

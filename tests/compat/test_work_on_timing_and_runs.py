@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.slides.class_plan import Slide, read_plan, read_plan_bytes
 from raftviz.teaching.slides.story_backup import StoryBackup
 from tests.compat import stored_meaning
+from tests.compat.stored_editions import REBUILT_LESSONS
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -40,9 +41,7 @@ FILES = Path(__file__).parents[1] / "data" / "homework-9"
 REWRITTEN = {
     ("Eve", "election-timeouts"),
     ("Fay", "election-timeouts"),
-    ("Eve", "pre-vote-and-check-quorum"),
-    ("Fay", "what-is-committed"),
-    ("Fay", "pre-vote-and-check-quorum"),
+    ("Fay", "batching-and-pipelining"),
     ("Fay", "figure-8"),
 }
 """The half-done steps that have another run today, and so begin again."""
@@ -143,7 +142,7 @@ class TestProgress:
     ):
         store, text = progress(work, student), LessonText.read(find_lesson(lesson))
         resumed = stored_meaning.resumed_with_own_bug(store, text)
-        is_rewritten = (student, lesson) in REWRITTEN
+        is_rewritten = (student, lesson) in REWRITTEN or lesson in REBUILT_LESSONS
         assert resumed == (None if is_rewritten else stored("places")[student][lesson])
 
 

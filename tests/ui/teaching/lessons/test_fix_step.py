@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome
 from raftviz.ui.teaching.lessons.cards.fix_cards import FixCard, HeldCard, TrialCard
 from raftviz.ui.teaching.lessons.column.step_widgets import RETURNED
+from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX
 from raftviz.ui.teaching.lessons.control.fix_stories import (
     LET_RAFTVIZ_ATTACK,
     OWN_ATTACK,
@@ -242,6 +243,18 @@ def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):
     assert "no stored run" in words(student.place)
     student.keep_rafts_rule()
     assert (student.lessons.run.current.is_done, student.leaders) == (True, {2})
+
+
+def test_a_fix_that_was_added_before_the_place_is_offered_and_not_counted(shared_window, tmp_path):
+    person = shared_window.open(Session.of_settings(Settings()))
+    lessons = Fixer(person, lesson_file(tmp_path, BODY.replace(FIX, ""), HEAD)).lessons
+    lessons.steps.go(FIX_STEP)
+    lesson_file(tmp_path, BODY, HEAD)
+    assert reopen(lessons).number == FIX_STEP + 1
+    assert UNTRIED_FIX.format(number=FIX_STEP + 1, title="Fix it") in lessons.active.notice
+    lessons.steps.go(FIX_STEP)
+    assert not lessons.run.current.is_done
+    assert "fix-it" not in lessons.progress.store.progress_in(lessons.run.lesson.ids).steps
 
 
 def test_a_bad_rule_is_no_wrong_answer_and_does_not_return_in_practice(student):
