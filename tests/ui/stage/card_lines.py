@@ -14,7 +14,7 @@ _COUNT = re.compile(
 
 _DECISION = re.compile(r"[✓✗]|can't win|delete")
 
-_NAMES = r"(S\d(?: S\d)*)(?! doesn't count)"
+_NAMES = r"(S\d(?: S\d)*)(?! doesn't count| can't win)"
 _CLAIMS = (
     ("voters", "hasn't joined"),
     ("needs", r"needs (\d old and \d new|\d old|\d new|\d)"),
