@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.parsing.outline import (
     lesson_numbers,
     shipped_summaries,
 )
+from raftviz.teaching.lessons.progress.resuming import place_of, resumed_run
 from raftviz.teaching.lessons.running.runner import LessonRun
 from tests.course import shipped_lessons
 from tests.random_runs import runs
@@ -135,6 +136,16 @@ def test_random_actions_with_the_clock_leave_a_way_or_a_note(found: LessonFile, 
         assert forecast_of(run).dead_end is None
         wander_with_clock(run, Random(f"{seed} {run.current.step.id}"))
         assert finishes_or_is_told(run, block), run.current.step.id
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("found", SHIPPED[:18], ids=_name)
+def test_a_student_can_resume_a_lesson_near_its_end(found: LessonFile) -> None:
+    run = LessonRun(found.lesson)
+    for step in found.lesson.steps[:-2]:
+        run.solve(step)
+        run.next()
+    assert resumed_run(found.lesson, place_of(run)).number == run.number
 
 
 def watching(run: LessonRun) -> Iterator[None]:
