@@ -6,7 +6,7 @@ import pytest
 
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox
 from raftviz.teaching.lessons.model.paper_text import rules_on_paper
-from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.parsing.outline import lesson_numbers, shipped_summaries
 from tests.course import shipped_course, shipped_lessons
 
 with shipped_course():
@@ -86,3 +86,20 @@ def test_the_student_is_one_server_throughout_a_part(steps):
 def test_the_18_lessons_have_at_most_155_steps():
     assert len(COURSE) == 18
     assert sum(len(lesson.steps) for lesson in COURSE.values()) <= 155
+
+
+@pytest.mark.parametrize(("number", "is_beyond"), [(10, False), (13, True)])
+def test_a_summary_only_credits_figure_2_with_its_own_lines(number, is_beyond):
+    (summary,) = rules_on_paper(COURSE[number].steps[-1])
+    assert summary.text.startswith("From Figure 2") != is_beyond
+
+
+@pytest.mark.parametrize("number", COURSE)
+def test_the_list_of_lessons_knows_the_same_guesses_as_the_parser(number, shipped):
+    lesson = COURSE[number]
+    (listed,) = (summary for summary in shipped_summaries() if summary.name == lesson.name)
+    assert listed.ids.guesses == lesson.ids.guesses
+
+
+def test_a_decision_can_be_a_guess():
+    assert "commit-after-the-partition" in COURSE[7].ids.guesses

@@ -97,7 +97,7 @@ _OPTIONAL = (
     Rule(
         "batch",
         "Send commands in batches",
-        "A leader collects commands for a short time and sends them together.",
+        "A leader sends several commands in one request. It can also wait a short time to collect them.",
         (accept_command, send_batch),
         lesson="batching-and-pipelining",
         used_if=lambda options, _: options.batch > 1,

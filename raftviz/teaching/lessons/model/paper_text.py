@@ -1,12 +1,19 @@
 """The texts of a lesson for handouts, slides and pages. Only the author's marks change them."""
 
-from raftviz.core.reference.rulebook import CHAPTERS, Rule
+from collections.abc import Iterable
+
+from raftviz.core.reference.rulebook import CHAPTER_OF, CHAPTERS, FigureBox, Rule
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, Prose, Task
 from raftviz.teaching.lessons.model.fixes import Fix
 from raftviz.teaching.lessons.model.lesson import LessonStep
 from raftviz.teaching.lessons.model.questions import Question
 
-RULES_HEADING = "From Figure 2, the Raft paper's summary of its rules. “You” means a server."
+
+def rules_heading(rule_ids: Iterable[str]) -> str:
+    """Return the sentences above these lines of the table of rules."""
+    if all(CHAPTER_OF[id_].box is FigureBox.BEYOND for id_ in rule_ids):
+        return "These rules go beyond Figure 2. “You” means a server."
+    return "From Figure 2, the Raft paper's summary of its rules. “You” means a server."
 
 
 def on_paper(block: Block) -> str:
@@ -29,7 +36,7 @@ def rules_on_paper(step: LessonStep) -> tuple[Prose, ...]:
     for chapter in CHAPTERS:
         if rules := [rule.for_beginners for rule in chapter.rules if rule.id in step.rule_ids]:
             lines += "", f"*{chapter.title}*", "", *map(_item, rules)
-    return (Prose(step.line, "\n".join((RULES_HEADING, *lines))),) if lines else ()
+    return (Prose(step.line, "\n".join((rules_heading(step.rule_ids), *lines))),) if lines else ()
 
 
 def _item(rule: Rule) -> str:

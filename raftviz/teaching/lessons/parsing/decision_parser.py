@@ -19,7 +19,7 @@ from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.outline import QUESTION_ID, own_or_derived_id
 from raftviz.teaching.lessons.parsing.question_parser import question_settings, within_us
 
-_SETTINGS = {"message", "decision", "within", "because", "cause", "id", "lesson"}
+_SETTINGS = {"message", "decision", "within", "because", "cause", "id", "lesson", "guess"}
 
 
 def parse_decision(
@@ -46,6 +46,11 @@ def parse_decision(
     ids[words] += 1
     words += f"-{ids[words]}" if ids[words] > 1 else ""
     own_id, at = settings.get("id", (None, -1))
+    is_guess = directive.is_yes(settings, "guess", "no")
+    if (
+        is_guess and own_id is None
+    ):  # The list of lessons finds guesses without parsing their messages.
+        raise directive.error("a “{decide}” with “guess” needs a line such as “id: first-vote”")
     because = settings.get("because", ("", 0))[0]
     about = f" ({name})" if name else ""
     return DecisionQuestion(
@@ -56,6 +61,7 @@ def parse_decision(
         because,
         within_us=within_us(directive, settings),
         lesson=lesson,
+        is_guess=is_guess,
         cause=unescaped(settings.get("cause", ("", 0))[0]),
         message=message,
         decision_name=name,

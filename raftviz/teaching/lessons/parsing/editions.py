@@ -44,6 +44,7 @@ _ONLY_SHOWN = (
     "rules",
     "part",
 )
+_QUESTIONS = ("predict", "point", "decide")
 _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _DIAGRAM = re.compile(r"^(?:diagram|lanes|follow):.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
@@ -117,7 +118,7 @@ def _replayed_lines(text: str, emptied: tuple[str, ...]) -> Iterator[str]:
         elif fence and line.strip().startswith(fence) and not line.strip().strip(fence[0]):
             fence = ""
         elif fence:
-            is_view = name in ("predict", "point") and line.startswith(("stop_at:", "guess:"))
+            is_view = name in _QUESTIONS and line.startswith(("stop_at:", "guess:"))
             is_replayed = is_kept and not is_view and name not in emptied
             yield without_explanations(line, name) if is_replayed else ""
         elif found := _DIRECTIVE.match(line):

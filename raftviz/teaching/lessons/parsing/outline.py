@@ -22,6 +22,7 @@ from raftviz.resources import lesson_path
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES
 from raftviz.teaching.lessons.markup.fences import CODE_IN_DIRECTIVE
+from raftviz.teaching.lessons.markup.window_marks import in_window
 from raftviz.teaching.lessons.model.ids import LessonIds, id_from
 
 _KEYS = (
@@ -47,7 +48,9 @@ _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 """The line before and after the front matter. Some text editors replace ``---`` by a dash."""
 _PART = re.compile(r" {0,3}(?:`{3,}|~{3,})\s*\{part\}", re.IGNORECASE)
 _LONGEST_TITLE = 200
-_QUESTION = re.compile(r"^`{3,}\{(?:predict|point)\}([^\n]*)(.*?)^```", re.MULTILINE | re.DOTALL)
+_QUESTION = re.compile(
+    r"^`{3,}\{(?:predict|point|decide)\}([^\n]*)(.*?)^```", re.MULTILINE | re.DOTALL
+)
 
 
 def front_matter_lines(lines: Sequence[str]) -> tuple[int, int]:
@@ -389,7 +392,7 @@ def _guesses(text: str) -> Iterator[str]:
         settings = dict(re.findall(r"^(guess|id): *(\S+)", body, re.MULTILINE))
         if settings.get("guess") == "yes":
             was = re.match(r"\nwas:(.*)", body)
-            yield settings.get("id") or id_from(was[1] if was else sentence)
+            yield settings.get("id") or id_from(in_window(was[1] if was else sentence))
 
 
 def lesson_summary(path: Path, text: str) -> LessonSummary:

@@ -12,7 +12,7 @@ from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox, Rule
 from raftviz.core.reference.rulebook.rule import ADDED_MARK
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
-from raftviz.teaching.lessons.model.paper_text import RULES_HEADING
+from raftviz.teaching.lessons.model.paper_text import rules_heading
 from raftviz.teaching.lessons.running.taught_lines import AnswerLines
 from raftviz.ui.base.qt.announcements import UNSPOKEN
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -61,7 +61,7 @@ class FigureExcerpt(QWidget):
             if column.count():
                 column.addStretch()
                 self._row.addLayout(column, 1)
-        heading = text_label(RULES_HEADING, tone="muted", scale=READING_SCALE)
+        heading = text_label(rules_heading(rule_ids), tone="muted", scale=READING_SCALE)
         column_layout(self, heading, self._row, margins=0, spacing=6)
 
     def _line(self, rule: Rule) -> LineButton:
