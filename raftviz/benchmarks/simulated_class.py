@@ -48,6 +48,7 @@ def simulated_work(lesson: Lesson, random: Random, skill: float) -> Evidence:
     """Work through a lesson. ``skill`` is the probability that the student knows an answer."""
     run = LessonRun(lesson)
     for step in lesson.steps:
+        run.blocks.finish_fix()
         _answer_questions(run, random, skill)
         for placed in (
             statement for solution in step.all(Solution) for statement in solution.statements
