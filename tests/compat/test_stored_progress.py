@@ -50,8 +50,7 @@ _CHANGED_AFTER_15 = {
 REBUILT_STEPS = {
     12: {"the-cut-heals"},
     13: {"the-cut-heals", "the-same-story-with-sessions"},
-    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions", "which-side-may-sell"}
-    | _CHANGED_AFTER_15,
+    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions"} | _CHANGED_AFTER_15,
     15: _CHANGED_AFTER_15,
 }
 """Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
