@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
+from raftviz.system.word_lists import listed
+
 
 def parts_from(firsts: Iterable[int], steps: int) -> list[range]:
     """Return the parts of a lesson with this many steps, of which the ``firsts`` have a ``{part}``."""
@@ -17,6 +19,16 @@ def part_number(parts: Sequence[range], step: int) -> int:
 def part_with(parts: Sequence[range], step: int) -> range:
     """Return the part with a step."""
     return parts[part_number(parts, step) - 1]
+
+
+def steps_text(parts: Sequence[range], steps: Sequence[int]) -> str:
+    """Name steps by the numbers that students see, such as “steps 2 and 3” or “step 1 of part 2”."""
+    texts = []
+    for number, part in enumerate(parts, 1):
+        if own := [str(step - part.start + 1) for step in steps if step in part]:
+            text = f"{'steps' if len(own) > 1 else 'step'} {listed(own)}"
+            texts.append(f"{text} of part {number}" if len(parts) > 1 else text)
+    return ", and ".join(texts)
 
 
 def part_label(parts: Sequence[range], step: int) -> str:

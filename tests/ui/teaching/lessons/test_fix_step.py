@@ -251,7 +251,7 @@ def test_a_fix_that_was_added_before_the_place_is_offered_and_not_counted(shared
     lessons.steps.go(FIX_STEP)
     lesson_file(tmp_path, BODY, HEAD)
     assert reopen(lessons).number == FIX_STEP + 1
-    assert UNTRIED_FIX.format(number=FIX_STEP + 1, title="Fix it") in lessons.active.notice
+    assert UNTRIED_FIX.format(step=f"step {FIX_STEP + 1}", title="Fix it") in lessons.active.notice
     lessons.steps.go(FIX_STEP)
     assert not lessons.run.current.is_done
     assert "fix-it" not in lessons.progress.store.progress_in(lessons.run.lesson.ids).steps

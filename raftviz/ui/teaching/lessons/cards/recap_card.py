@@ -8,7 +8,8 @@ from PySide6.QtWidgets import QLabel
 
 from raftviz.system.plurals import counted
 from raftviz.system.word_lists import listed
-from raftviz.teaching.lessons.model.ids import LessonIds
+from raftviz.teaching.lessons.model.lesson import Lesson
+from raftviz.teaching.lessons.model.parts import steps_text
 from raftviz.teaching.lessons.parsing.outline import main_path
 from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
@@ -25,13 +26,12 @@ SKIPPED = "You've reached the end of this lesson. To finish it, go back and do {
 OPTIONAL = "We'll skip lesson {number} for now. It's optional, and it makes more sense after lesson {later}."
 
 
-def _ending(lesson: LessonIds, store: ProgressStore) -> tuple[str, bool]:
+def _ending(lesson: Lesson, store: ProgressStore) -> tuple[str, bool]:
     """Return the first sentence of the recap, and whether the lesson is finished without skipped steps."""
-    done = store.progress_in(lesson).steps
-    skipped = [str(at) for at, step in enumerate(lesson.steps, 1) if step not in done]
+    done = store.progress_in(lesson.ids).steps
+    skipped = [at for at, step in enumerate(lesson.steps) if step.id not in done]
     if skipped and not store.problem:
-        steps = f"{'steps' if len(skipped) > 1 else 'step'} {listed(skipped)}"
-        return SKIPPED.format(steps=steps), False
+        return SKIPPED.format(steps=steps_text(lesson.parts, skipped)), False
     ends_course = lesson.name in main_path()[-1:]
     finished = "the last lesson in the course" if ends_course else "this lesson"
     return f"You've finished {finished}.", True
@@ -45,7 +45,7 @@ class RecapCard(StepCard):
     ) -> None:
         super().__init__("")
         lesson, answers = run.lesson, lessons.progress.store.counted_answers(run.lesson.ids)
-        sentence, is_finished = _ending(lesson.ids, lessons.progress.store)
+        sentence, is_finished = _ending(lesson, lessons.progress.store)
         ending = prose(sentence)
         ending.setProperty("verdict", "true")
         ending.setProperty("tone", "good" if is_finished else "")
@@ -94,5 +94,6 @@ class RecapCard(StepCard):
         title = run.lesson.steps[number].title
         row = row_layout(None, (text_label(title, scale=READING_SCALE), 1), spacing=8)
         self.add(row)
-        back = small_button("back-to-step", f"Go to step {number + 1}", go, title)
+        step = steps_text(run.lesson.parts, [number])
+        back = small_button("back-to-step", f"Go to {step}", go, title)
         row.addWidget(back, 0, Qt.AlignmentFlag.AlignTop)

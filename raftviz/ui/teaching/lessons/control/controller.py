@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, Signal
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.files.document_kind import DocumentKind, kind_of_file
 from raftviz.resources import lesson_path
-from raftviz.teaching.lessons.model.parts import part_number
+from raftviz.teaching.lessons.model.parts import part_number, steps_text
 from raftviz.teaching.lessons.parsing.editions import UNSTORED
 from raftviz.teaching.lessons.parsing.outline import LessonSummary
 from raftviz.teaching.lessons.progress.course import Course, CourseItem, all_summaries
@@ -59,7 +59,7 @@ LESSON_IS_REBUILT = (
     "This lesson has been rewritten since you were last here, so you'll pick up at the first step "
     "you haven't done. Your earlier answers still count."
 )
-UNTRIED_FIX = "You haven't tried step {number}, “{title}”, yet. You can go back to it at any time."
+UNTRIED_FIX = "You haven't tried {step}, “{title}”, yet. You can go back to it at any time."
 LINKED_STEP_IS_GONE = (
     "That link points to a step that's no longer in the lesson. Here's the step that replaced it."
 )
@@ -337,8 +337,8 @@ class LessonController(QObject):
         done = self.progress.store.progress_in(lesson.ids).steps
         earlier = lesson.steps[: self.run.number if self.run else 0]
         return [
-            UNTRIED_FIX.format(number=number, title=step.title)
-            for number, step in enumerate(earlier, 1)
+            UNTRIED_FIX.format(step=steps_text(lesson.parts, [number]), title=step.title)
+            for number, step in enumerate(earlier)
             if step.fix and step.id not in done
         ]
 

@@ -35,10 +35,12 @@ def person(shared_window) -> Person:
     return person
 
 
-def recap(person: Person, folder: Path, *answers: int, head: str = WITH_SKILL) -> str:
+def recap(
+    person: Person, folder: Path, *answers: int, head: str = WITH_SKILL, body: str = BODY
+) -> str:
     """Give these answers, skip the remaining questions, and return the words of the closing screen."""
     lessons = person.window.lessons
-    lessons.resume(lesson_file(folder, BODY, head))
+    lessons.resume(lesson_file(folder, body, head))
     for number, answer in enumerate(answers, 1):
         lessons.steps.answer(answer)
         lessons.steps.answer(RIGHT)
@@ -60,6 +62,11 @@ def test_it_says_what_the_student_can_now_do(person, tmp_path):
 
 def test_skipped_steps_earn_no_skill(person, tmp_path):
     assert "You can now" not in recap(person, tmp_path, RIGHT)
+
+
+def test_steps_are_numbered_within_their_part(person, tmp_path):
+    body = BODY.replace("# Second\n", "# Second\n\n```{part} Again\n```\n")
+    assert "do steps 1 and 2 of part 1, and step 1 of part 2." in recap(person, tmp_path, body=body)
 
 
 def test_a_lesson_without_a_skill_just_says_that_it_is_finished(person, tmp_path):

@@ -10,6 +10,7 @@ import pytest
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.parts import steps_text
 from raftviz.teaching.lessons.parsing.editions import archived_edition
 from raftviz.teaching.lessons.progress.course import course_item
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
@@ -63,7 +64,10 @@ def do_offered_fixes(lessons: LessonController) -> None:
     run, notice = lessons.run, lessons.active.notice
     place = run.number
     for number, step in enumerate(run.lesson.steps[:place]):
-        if UNTRIED_FIX.format(number=number + 1, title=step.title) in notice:
+        if (
+            UNTRIED_FIX.format(step=steps_text(run.lesson.parts, [number]), title=step.title)
+            in notice
+        ):
             lessons.steps.go(number)
             do_step(lessons)
             lessons.steps.go(place)
