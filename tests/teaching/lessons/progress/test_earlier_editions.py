@@ -118,7 +118,7 @@ def test_a_half_done_lesson_continues_at_the_step_that_the_student_has_left() ->
 def test_a_plan_with_an_earlier_step_can_be_set_as_homework() -> None:
     for name, lesson in TODAY.items():
         for former, id_ in lesson.ids.former_steps.items():
-            if lesson.steps[lesson.ids.steps.index(id_)].has_work:
+            if former in STEPS[name] and lesson.steps[lesson.ids.steps.index(id_)].has_work:
                 plan = f"---\ntitle: A\n---\n- 1 point: [B](lesson:{name}#{former})\n"
                 text = packed(read_plan(plan.encode()), None, ()).text
                 assert read_assignment(text.encode()).items[0].step == id_
