@@ -94,12 +94,11 @@ def test_a_wrong_rule_fails_in_another_cluster_and_is_then_marked(reader: Tablet
 
 def test_the_text_names_rafts_rule_once_it_has_held(reader: Tablet) -> None:
     try_rule(reader, RAFTS)
-    for _ in range(6):  # Begin each of raftviz's three attacks, and skip to its end.
-        reader.tap(".fix .lead")
-    assert "attack 3 of 3" in reader.text(".fix")
     assert NAMING not in reader.text("main")
-    reader.tap(".fix .lead")
+    reader.tap(".fix .lead", LET_RAFTVIZ_ATTACK)
+    reader.tap(".fix button", SKIP_ATTACKS)
     assert NAMING in reader.text("main")
+    assert len(reader.texts(".fix .failed")) == 3
 
 
 def test_another_rule_can_be_tried_after_rafts_has_held(reader: Tablet) -> None:

@@ -133,6 +133,11 @@ class ContinuationSession(Session):
         yield _Frame(begin_s + length_s, end.count, end.time_us)
 
     @property
+    def length_s(self) -> float:
+        """How long all scenes take at the usual pace."""
+        return self._begins_s[-1]
+
+    @property
     def texts(self) -> list[str]:
         """The ``phrases`` as plain words."""
         return [*map(str, self.phrases)]

@@ -105,19 +105,17 @@ def stories(body: str, option: int):
     return played
 
 
-def test_rafts_rule_survives_the_attack_on_each_wrong_rule():
-    survived = trial(at_fix(), RAFTS).survived
-    assert [(played.ending, played.violations) for _, played in survived] == [
-        ("This time S2 refuses.", []),
-        ("This time S1 refuses.", []),
-        ("This time S2 votes for S3.", []),
+def test_rafts_rule_survives_the_attack_on_each_rule_that_stops_the_first_attack():
+    run = at_fix()
+    options = run.current.step.fix.options
+    assert [(played.ending, played.violations) for played in trial(run, RAFTS).survived] == [
+        (f"The attack that works against “{options[at].text}” fails here.", [])
+        for at in (OTHERS, FOREVER)
     ]
 
 
-def test_the_sentence_of_a_survived_attack_is_true_of_its_last_picture():
-    story = stories(FORGETFUL, 2)[1]
-    assert story.cause == "This time S2 moves to term 2."
-    assert story.run.moment.state.hosts[2].server.current_term == 2
+def test_each_move_of_a_survived_attack_has_a_sentence():
+    assert all(stories(BODY, RAFTS)[1].run.texts)
 
 
 def test_an_author_can_say_how_an_attack_fails_under_rafts_rule():

@@ -19,7 +19,7 @@ class RuleOption:
     idea: WrongIdea | None = None
     """The author's run in which a wrong rule fails. It replaces the story of a stored verdict."""
     failed: str = ""
-    """What is true when the run that beats this rule has failed under Raft's. If empty, raftviz says it."""
+    """What the run that beats this rule tries, and why it fails under Raft's. It can be empty."""
 
     @property
     def is_rafts(self) -> bool:

@@ -9,8 +9,10 @@ from enum import Enum, auto
 
 import attrs
 
-from raftviz.core.explain.findings.receipts import receipts_at
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.context import changes_between
 from raftviz.core.explain.harms.visible_harm import visible_harm
+from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.state_cursor import StateCursor
@@ -19,22 +21,17 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.staging import ServerLabels
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.sentences import Text, capitalized
-from raftviz.raft.state_machine import passenger_of
 from raftviz.system.input_errors import ScriptError
-from raftviz.system.text_rules import for_display
-from raftviz.system.word_lists import listed
 from raftviz.teaching.lessons.model.fixes import Fix, RuleOption
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.running.against_raft import RaftRepetition, repeat_with_raft
 from raftviz.teaching.lessons.running.attacks import Attack, attack_for
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.wrong_ideas import play_idea
-from raftviz.tools.search.verdict.raft_difference import raft_difference
 from raftviz.tools.search.verdict.stored import stored_verdict
 from raftviz.tools.search.verdict.story import open_story
 
 GOAL_REACHED = "The same moves still reach the goal."
-NO_HARM = "nothing breaks"
 
 
 class RuleOutcome(Enum):
@@ -87,8 +84,8 @@ class RuleTrial:
     outcome: RuleOutcome
     replay: PlayedAttack
     counter: PlayedAttack | None = None
-    survived: tuple[tuple[RuleOption, PlayedAttack], ...] = ()
-    """For Raft's rule: the wrong rules, each with the attack that beats it and fails here."""
+    survived: tuple[PlayedAttack, ...] = ()
+    """For Raft's rule: raftviz's attacks, which beat wrong rules and fail here."""
     recovers: bool = False
     """Whether the replay is shown with its recovery. See ``Fix.recovers``."""
 
@@ -108,7 +105,11 @@ class FixTrials:
     def of(self, option: int) -> RuleTrial:
         """Return the trial of the rule with this index. Raises ScriptError if it has no refutation."""
         if option not in self._known:
-            self._known[option] = try_rule(self.fix, self.fix.options[option], self.attack)
+            trial = try_rule(self.fix, self.fix.options[option], self.attack)
+            if trial.option.is_rafts:
+                replay, *survived = map(_stopping_at_rejections, (trial.replay, *trial.survived))
+                trial = attrs.evolve(trial, replay=replay, survived=tuple(survived))
+            self._known[option] = trial
         return self._known[option]
 
 
@@ -139,45 +140,63 @@ def _played(repetition: RaftRepetition) -> PlayedAttack:
     return PlayedAttack(repetition.checker, stops, tuple(move.text for move in moves), "")
 
 
+def _stopping_at_rejections(played: PlayedAttack) -> PlayedAttack:
+    """Split each move in which a follower rejects a request and accepts a later one, so that both are seen."""
+    stops, texts = [played.stops[0]], list[Text]()
+    for stop, text in zip(played.stops[1:], played.texts, strict=True):
+        branch, start = stop.branch, stops[-1]
+        changes = [*changes_between(branch, start.count, stop.count)]
+        rejection = next((it for it in changes if it.kind is ChangeKind.REJECTION), None)
+        copies = [it.number for it in changes if it.kind is ChangeKind.COPY]
+        if rejection and copies and rejection.number < min(copies):
+            middle = Cursor(branch, rejection.number + 1, branch.time_at(rejection.number + 1))
+            before, rejected, after = (
+                Moment(played.checker.history, branch, it.count, int(it.time_us))
+                for it in (start, middle, stop)
+            )
+            stops += [middle, stop]
+            texts += [
+                move_text(before, rejected, is_decisive=False),
+                move_text(rejected, after, is_decisive=False, opening="the leader tries again"),
+            ]
+        else:
+            stops.append(stop)
+            texts.append(text)
+    return attrs.evolve(played, stops=tuple(stops), texts=tuple(texts))
+
+
 def _labels(option: RuleOption, attack: Attack) -> ServerLabels:
     """Return the labels for raftviz's attack. Only an author's idea in a cluster of the same size has the lesson's cast."""
     settings = option.idea and option.idea.settings
     return attack.labels if settings and settings.servers == attack.run.lesson.servers else ()
 
 
-def _survived(fix: Fix, attack: Attack) -> Iterator[tuple[RuleOption, PlayedAttack]]:
-    """Yield each of raftviz's attacks once. Omit the faulty ones, which ``lessons check`` reports."""
-    wrong = (option for option in fix.options if not option.is_rafts)
+def _survived(fix: Fix, attack: Attack) -> Iterator[PlayedAttack]:
+    """Yield each of raftviz's attacks once. Omit the faulty ones, which ``lessons check`` reports.
+
+    A rule that the first attack already beats needs no second one, which would only repeat it.
+    """
+    wrong = (it for it in fix.options if not (it.is_rafts or replay_attack(attack, it).ending))
     for option in {it.idea.line if it.idea else it.changes: it for it in wrong}.values():
         with suppress(ScriptError):
-            yield option, attrs.evolve(refutation_with_raft(option), labels=_labels(option, attack))
+            yield attrs.evolve(refutation_with_raft(option), labels=_labels(option, attack))
 
 
 def refutation_with_raft(option: RuleOption) -> PlayedAttack:
     """Repeat the run that beats a wrong rule under Raft's rule. Raises ScriptError unless it fails there.
 
-    The ending tells how the last picture differs, because the run's own sentences describe the wrong rule.
+    Its sentences are generated, because the run's own ones describe the wrong rule.
     """
     refuting, idea = refuting_run(option), option.idea
-    repetition = repeat_with_raft(refuting.end, refuting.stops[0].count)
-    run, turn = _played(repetition), repetition.turning_move
+    run = _played(repeat_with_raft(refuting.end, refuting.stops[0].count))
     if run.violations or (idea and idea.check.holds(run.scene)):
         message = (
             f"this idea ends the same way under Raft's rules, so it doesn't refute “{option.text}”; check "
             "for something that only this rule causes"
         )
         raise ScriptError(message, (idea or option).line, 1)
-    found = turn and raft_difference(turn.before.changed.state, refuting.end.state, run.end)
-    clauses = [found.in_raft if found else NO_HARM]
-    if served := sorted(_served(run) - _served(refuting)):
-        clauses.append(f"{listed(served)} {'get tickets' if served[1:] else 'gets a ticket'}")
-    return attrs.evolve(run, ending=option.failed or f"This time {', and '.join(clauses)}.")
-
-
-def _served(run: PlayedAttack) -> set[str]:
-    """Return the passengers who have got a ticket."""
-    passengers = (passenger_of(receipt.command.text) for receipt in receipts_at(run.end))
-    return {for_display(passenger) for passenger in passengers if passenger}
+    ending = option.failed or f"The attack that works against “{option.text}” fails here."
+    return attrs.evolve(run, ending=ending)
 
 
 def _harm(run: PlayedAttack, attack: Attack) -> str:

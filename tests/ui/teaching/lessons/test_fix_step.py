@@ -8,7 +8,12 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.rule_trials import RuleOutcome
-from raftviz.ui.teaching.lessons.cards.fix_cards import FixCard, HeldCard, TrialCard
+from raftviz.ui.teaching.lessons.cards.fix_cards import (
+    FixCard,
+    HeldCard,
+    QuickAttacksCard,
+    TrialCard,
+)
 from raftviz.ui.teaching.lessons.column.step_widgets import RETURNED
 from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX
 from raftviz.ui.teaching.lessons.control.fix_stories import (
@@ -73,6 +78,15 @@ class Fixer:
         hosts = self.person.session.moment.state.hosts.values()
         return {host.id for host in hosts if type(host.server.role).__name__ == "Leader"}
 
+    def card(self, kind):
+        return next(card for card in self.place.findChildren(kind) if card.isVisible())
+
+    def wait_for_next_attack(self) -> None:
+        assert self.lessons.fixes.pause.isActive()
+        self.lessons.fixes.pause.timeout.emit()
+        play(self.person)
+        QApplication.processEvents()
+
     def press(self, button) -> None:
         click(button)
         play(self.person)
@@ -103,10 +117,16 @@ def test_the_step_shows_the_end_of_the_students_attack(student):
     assert (student.leaders, student.rules.note.text()) == ({1, 4}, OWN_ATTACK)
 
 
-@pytest.mark.parametrize("option", [OTHERS, RAFTS])
-def test_no_rule_is_shown_with_its_reasoning(student, option):
+@pytest.mark.parametrize(("option", "is_hidden"), [(OTHERS, True), (RAFTS, False)])
+def test_only_rafts_rule_is_shown_with_its_reasoning(student, option, is_hidden):
     student.choose(option)
-    assert student.person.window.stage._state.moment.secrecy.hides_reasoning
+    assert student.person.window.stage._state.moment.secrecy.hides_reasoning == is_hidden
+
+
+def test_the_chosen_rule_stands_below_its_question(student):
+    student.choose(VETO)
+    fix = student.lessons.fixes.trials.fix
+    assert f"{fix.question}\n{fix.options[VETO].text}" in words(student.place)
 
 
 def test_without_an_own_attack_the_step_says_that_it_shows_the_solution(attacker):
@@ -155,13 +175,25 @@ def test_escape_returns_to_the_attack_and_marks_no_unrefuted_rule(student):
 def test_the_lesson_names_the_rule_only_after_it_has_held(student):
     assert NAMING not in words(student.place)
     student.choose(RAFTS)
-    for number in (1, 2, 3):
-        student.press(student.story.main)
-        assert f"attack {number} of 3" in student.story.premise.text()
-    assert not student.lessons.run.current.is_done
     student.press(student.story.main)
+    for number in (1, 2):
+        assert [row.tick.text() for row in student.card(QuickAttacksCard).rows] == ["✓"] * (
+            number + 1
+        )
+        assert not student.lessons.run.current.is_done
+        student.wait_for_next_attack()
     assert NAMING in words(student.place)
     assert student.place.buttons.on.isEnabled()
+
+
+def test_a_failed_attack_can_be_watched_again_by_itself(student):
+    student.keep_rafts_rule()
+    row = student.card(HeldCard).rows[1]
+    sentence = row.sentence.text()
+    student.press(row.findChild(QAbstractButton))
+    assert student.story.cause.text() == sentence
+    student.press(student.story.main)
+    assert NAMING in words(student.place)
 
 
 def test_skipping_raftvizs_attacks_finishes_the_step(student):
@@ -232,6 +264,15 @@ def test_closing_the_lesson_uncovers_its_cluster(student):
     student.lessons.close()
     QApplication.processEvents()
     assert student.person.session is session
+
+
+def test_the_question_can_have_emphasis(shared_window, tmp_path):
+    person = shared_window.open(Session.of_settings(Settings()))
+    body = BODY.replace("Which rule works?", "Which rule *works*?")
+    student = Fixer(person, lesson_file(tmp_path, body, HEAD))
+    student.go_to_fix()
+    assert "Which rule" in words(student.place)
+    assert "*" not in words(student.place)
 
 
 def test_a_rule_without_a_refutation_reports_the_error(shared_window, tmp_path):

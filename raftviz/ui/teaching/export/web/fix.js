@@ -20,7 +20,8 @@ class FixView {
     if (tried.has(rafts)) {
       const others = Object.assign(element("details", element("summary", fix.words.others), element("div.rules", ...rows)), { open: isOpen });
       stage.show(fix.held);
-      return this.tell(verdictLine(`${TICK} Rule: ${rafts.text}`, true), element("p", `${rafts.stories[0].outcome} ${rafts.verdict}`), ...page.after.map(prose), others);
+      const failed = fix.failed.map((text, number) => element("p.failed", `${TICK} ${text} `, button("button", onFirstTap(() => this.play(rafts, number)), fix.words.watch)));
+      return this.tell(element("p", fix.text), verdictLine(`${TICK} ${rafts.text}`, true), element("p", element("b", fix.words.failed)), ...failed, ...page.after.map(prose), others);
     }
     stage.show(fix.attack);
     this.tell(...page.before.map(prose), element("p.asked", element("b", fix.text)), element("div.rules", ...rows));
@@ -34,26 +35,49 @@ class FixView {
     const lead = column.querySelector(".lead");
     if (hadFocus) (lead ?? column).focus({ preventScroll: true });
     if (lead) lead.scrollIntoView({ block: "nearest" });
+    return column;
   }
 
-  /** Play a story of a rule: first the attack, and then raftviz's own attacks, if the rule has stopped it. */
+  /** Play raftviz's attacks on Raft's rule in a row, from the story with this number on. */
+  playQuickly(number) {
+    const { stage, fix } = this;
+    const rule = fix.rules[fix.rafts];
+    const end = () => {
+      this.tried.add(rule);
+      this.show();
+    };
+    if (number === rule.stories.length || stillness.matches) return end();
+    const pictures = rule.stories[number].playback;
+    const rows = fix.failed.slice(0, number + 1).map((text, at) => element("p", at < number ? `${TICK} ${text}` : text));
+    const column = this.tell(element("p", fix.text), element("p.given", rule.text), element("p", element("b", fix.words.running)), ...rows, element("p", button("button", onFirstTap(end), fix.words.skip)));
+    const showPicture = (index) => {
+      if (!column.isConnected) return;
+      if (index === pictures.length) return this.playQuickly(number + 1);
+      stage.showPlayback({ pictures, title: "Picture", onPicture: () => {} }, index);
+      setTimeout(showPicture, index < pictures.length - 1 ? fix.quick.movesMs / pictures.length : fix.quick.resultMs, index + 1);
+    };
+    showPicture(0);
+  }
+
+  /** Play a story of a rule: first the attack, and then raftviz's own, if the rule has stopped it. */
   play(rule, number) {
     const { stage, fix } = this;
     const { playback, outcome, cause, tone, goOn } = rule.stories[number];
     const [opening, ...moves] = playback.map(({ caption }) => caption);
-    const isLast = number === rule.stories.length - 1;
     const isRafts = rule === fix.rules[fix.rafts];
+    const isRepeat = isRafts && this.tried.has(rule);
+    const isLast = isRepeat || number === rule.stories.length - 1;
+    const next = () => (isRafts ? this.playQuickly(1) : this.play(rule, number + 1));
     const end = () => {
       this.tried.add(rule);
       this.show(!isRafts);
     };
-    const skip = isRafts && number > 0 && !isLast && element("p", button("button", onFirstTap(end), fix.words.skip));
     const lead = (text, run) => element("p", button("button.lead", onFirstTap(run), text));
     const onPicture = (index) => {
-      const told = [element("p.given", `Rule: ${rule.text}`), element("p", opening), element("ol", ...moves.slice(0, index).filter(Boolean).map((text) => element("li", text)))];
-      if (index < moves.length) return this.tell(...told, lead("Skip to the end", () => stage.showPlayback(story, moves.length)), skip);
+      const told = [element("p", fix.text), element("p.given", rule.text), element("p", opening), element("ol", ...moves.slice(0, index).filter(Boolean).map((text) => element("li", text)))];
+      if (index < moves.length) return this.tell(...told, lead("Skip to the end", () => stage.showPlayback(story, moves.length)));
       if (isLast) this.tried.add(rule);
-      this.tell(...told, verdictLine(outcome, tone === "good"), element("p", cause), lead(goOn, isLast ? end : () => this.play(rule, number + 1)), skip);
+      this.tell(...told, verdictLine(outcome, tone === "good"), element("p", cause), lead(isRepeat ? fix.words.back : goOn, isLast ? end : next));
     };
     const story = { pictures: playback, title: "Picture", onPicture };
     stage.showPlayback(story, 0, !stillness.matches);

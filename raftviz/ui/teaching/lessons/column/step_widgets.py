@@ -66,7 +66,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
 from raftviz.ui.teaching.lessons.cards.figure_lines import FigureExcerpt, RanLinesCard
-from raftviz.ui.teaching.lessons.cards.fix_cards import TrialCard, fix_cards, slide_rules_card
+from raftviz.ui.teaching.lessons.cards.fix_cards import fix_cards, slide_rules_card, trial_card
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards
 from raftviz.ui.teaching.lessons.cards.recap_card import RecapCard
@@ -86,7 +86,7 @@ from raftviz.ui.teaching.lessons.questions.question_card import (
     add_slide_question,
 )
 
-RETURNED = "We reset the cluster for this part, so it may not be the way you left it."
+RETURNED = "We reset the cluster here, so it may not be the way you left it."
 
 GOOD_PLACE_TO_STOP = "This is a good place to stop. raftviz keeps your place."
 
@@ -135,7 +135,7 @@ class StepWidgets:
         if text.shows_case:
             return CaseSlide(text, self._lessons, self.theme, is_sample=False).column(texts)
         if text.open_fix:
-            return SlideColumn(texts, [slide_rules_card(text.open_fix, self._lessons)])
+            return SlideColumn(texts, [slide_rules_card(text.open_fix, self._lessons, self.theme)])
         step, at = run.current if run else None, text.question
         if text.tells_events and not (step and (step.study or (step.question and at is not None))):
             texts.append(_event_label())
@@ -287,7 +287,7 @@ class StepWidgets:
         """Return the widgets of the current step, with its hints and notices."""
         step, is_trial = run.current, self._lessons.fixes.player is not None
         widgets: list[QWidget] = (
-            [TrialCard(self._lessons)] if is_trial else self._block_widgets(run)
+            [trial_card(self._lessons, self.theme)] if is_trial else self._block_widgets(run)
         )
         self._add_move_cards(run, widgets)
         if not step.step.blocks:  # A slide keeps its question from the class until its stop.
@@ -303,7 +303,7 @@ class StepWidgets:
         for hint in self.open_hints(run):
             self.hint = StepCard(hint.title, self._hint_label(hint, run))
             widgets.append(self.hint)
-        if needs_return_note(run):
+        if needs_return_note(run) and not self._lessons.rules_cover_stage:
             widgets.insert(0, text_label(RETURNED, tone="accent"))
         tasks_count = self._lessons.is_homework and not self._lessons.active.stakes.follows_page()
         if tasks_count and (note := tasks_note(self._lessons.progress.store, run)):
@@ -375,7 +375,7 @@ class StepWidgets:
             case RunComparison() if win := compared_win(run, at):
                 yield against_raft_button(run, win, self._lessons, is_primary=True)
             case Fix():
-                yield from fix_cards(run, self._lessons)
+                yield from fix_cards(run, self._lessons, self.theme)
             case CaseQuestion() if not self._lessons.audience.slide_text:
                 yield CaseCard(run, self._lessons, self._controller, self.theme)
             case Question() if own := decide_card(

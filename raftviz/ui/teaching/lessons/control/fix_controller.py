@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.session.app_context import AppContext
@@ -42,6 +42,13 @@ class FixController(QObject):
         """Which story of the trial is on the stage. The replay of the student's attack is 0."""
         self.is_exploring = False
         """Whether the student has tried a wrong rule after Raft's rule has held."""
+        self.is_quick = False
+        """Whether raftviz's attacks on Raft's rule play in a row, without sentences for their moves."""
+        self.is_repeat = False
+        """Whether the student watches one of the failed attacks again."""
+        self.pause = QTimer(self, singleShot=True)
+        """Runs while the last picture of a quick attack rests."""
+        self.pause.timeout.connect(self.go_on)
         self._has_held = False
         self._resting: Session | None = None
         active.changed.connect(self._rest)
@@ -63,7 +70,7 @@ class FixController(QObject):
     @property
     def awaits_attack(self) -> bool:
         """Whether one of raftviz's own attacks follows the story on the stage."""
-        return self.story_number + 1 < len(self._stories)
+        return not self.is_repeat and self.story_number + 1 < len(self._stories)
 
     def _rest(self) -> None:
         run = self._active.student_run
@@ -96,8 +103,8 @@ class FixController(QObject):
         self.fault = with_full_stop(f"There's an error in this step: {error}")
         self.changed.emit()
 
-    def choose(self, option: int) -> None:
-        """Replay the attack under the rule with this index."""
+    def choose(self, option: int, *, repeated: int | None = None) -> None:
+        """Replay the attack under the rule with this index, or only the ``repeated`` story of its trial."""
         from raftviz.ui.teaching.lessons.control.fix_stories import trial_stories
 
         assert self.trials is not None
@@ -110,7 +117,8 @@ class FixController(QObject):
         self._chosen, self._has_held, self.fault = option, False, ""
         self.is_exploring = self._run.current.is_done and not trial.option.is_rafts
         self._stories = trial_stories(trial, self.trials.attack, self._run.session)
-        self._play(0)
+        self.is_repeat = repeated is not None
+        self._play(repeated or 0)
 
     def show_me(self) -> None:
         """Finish the step, and play Raft's rule if there's an attack to replay."""
@@ -129,10 +137,15 @@ class FixController(QObject):
 
     def _play(self, number: int) -> None:
         from raftviz.ui.stories.player import StoryPlayer
+        from raftviz.ui.teaching.lessons.control.fix_stories import QUICK_ATTACK_MS, RESULT_MS
 
         with self._context.batch():
             self._close_player()
-            self.story_number = number
+            self.story_number, run = number, self._stories[number].run
+            self.is_quick = number > 0 and self.trial.option.is_rafts and not self.is_repeat
+            if self.is_quick:
+                run.pace = run.length_s * 1000 / QUICK_ATTACK_MS
+                self.pause.setInterval(RESULT_MS)
             self.player = player = StoryPlayer(self._context, self, "Back to the rules")
             player.load(self._stories[number])
             player.show()
@@ -143,6 +156,10 @@ class FixController(QObject):
     def _follow_story(self) -> None:
         if (player := self.player) is None:
             return
+        if self.is_quick and player.rests_at_end:
+            self.pause.start()
+        else:
+            self.pause.stop()
         if not player.is_on_stage:
             self.end_trial()
         elif player.rests_at_end and self.trial.option.is_rafts:
@@ -161,6 +178,7 @@ class FixController(QObject):
                 self._active.update()
 
     def _close_player(self) -> None:
+        self.pause.stop()
         player, self.player = self.player, None
         if player is not None:
             player.changed.disconnect(self._follow_story)

@@ -1,7 +1,5 @@
 """Prepares what the stage shows in a ``{fix}``, and has the words for its outcomes. This module needs no Qt."""
 
-from collections.abc import Iterator
-
 import attrs
 
 from raftviz.core.session.session import Session
@@ -20,12 +18,13 @@ from raftviz.ui.stories.story import RunEnding, SideStory, stopped_at_harm
 
 OWN_ATTACK = "This is how your attack ended."
 SOLUTIONS_ATTACK = "You have no attack of your own here, so we'll use the lesson's."
-LET_RAFTVIZ_ATTACK, NEXT_ATTACK = "Let raftviz attack", "Next attack"
+LET_RAFTVIZ_ATTACK, WATCH_AGAIN, BACK_TO_LIST = "Let raftviz attack", "Watch", "Back to the list"
 TRY_ANOTHER, KEEP_RULE = "Try another rule", "Keep this rule"
 SKIP_ATTACKS, TRY_OTHERS = "Skip raftviz's attacks", "Try the other rules"
+ATTACKS_RUNNING, ATTACKS_FAILED = "raftviz attacks your rule:", "Every attack fails:"
 
-_BRISK_PACE = 2.0
-"""The pace of raftviz's attacks on Raft's rule. Their moves have no sentences to read."""
+QUICK_ATTACK_MS, RESULT_MS = 2000, 1200
+"""When raftviz's attacks on Raft's rule play in a row: the time for each one's moves, and for its last picture."""
 
 _TELLING: Details = frozenset({"bugs", "majorities"})
 """Only wrong rules would get the badge for bugs, and only Raft's rule the overlapping majorities."""
@@ -54,14 +53,23 @@ def attack_at_end(attack: Attack, home: Session) -> ContinuationSession:
     counts = sorted({*branch.act_numbers(attack.prepared, end)}) or [attack.prepared]
     stops = tuple(Cursor(branch, count, branch.time_at(count)) for count in (*counts, end))
     played = PlayedAttack(attack.run.session.checker, stops, ("",) * len(counts), "", attack.labels)
-    return run_at_end(played, home, is_harm=True)
+    return run_at_end(played, home, is_harm=True, is_rafts=False)
 
 
 def run_at_end(
-    played: PlayedAttack, home: Session, withheld: Details = frozenset(), *, is_harm: bool = False
+    played: PlayedAttack,
+    home: Session,
+    withheld: Details = frozenset(),
+    *,
+    is_harm: bool = False,
+    is_rafts: bool = True,
 ) -> ContinuationSession:
-    """Return a run after its last move, with the other details that the lesson's session ``home`` shows."""
+    """Return a run after its last move, with the other details that the lesson's session ``home`` shows.
+
+    The cards only give reasons under Raft's rule, since they have no words for most of the others.
+    """
     secrecy = of_story(home.spoilers.secrecy).in_rule_trial(withheld)
+    secrecy = attrs.evolve(secrecy, hides_reasoning=not is_rafts)
     # A failed attack can still break a property that no passenger notices, but a story has only one verdict.
     checker = played.checker if is_harm else played.checker.without_violations()
     run = ContinuationSession(checker, played.stops, played.texts, secrecy)
@@ -80,15 +88,22 @@ def shown_replay(trial: RuleTrial) -> PlayedAttack:
 
 def trial_stories(trial: RuleTrial, attack: Attack, home: Session) -> list[SideStory]:
     """Return the replay of the attack, and then raftviz's own attacks, if the rule has stopped it."""
-    counters = [_counter_story(trial, home)] if trial.counter else _survival_stories(trial, home)
-    return [_replay_story(trial, attack, home), *counters]
+    stories = [_replay_story(trial, attack, home)]
+    if trial.counter:
+        stories.append(_counter_story(trial, home))
+    return stories + [_survival_story(played, home) for played in trial.survived]
+
+
+def failed_attacks(trial: RuleTrial, attack: Attack) -> list[str]:
+    """Return a sentence for each story of Raft's rule."""
+    first = f"{_about(attack, '{Whose} attack:')} {shown_replay(trial).ending}"
+    return [first, *(played.ending for played in trial.survived)]
 
 
 def go_on_text(trial: RuleTrial, number: int) -> str:
     """Return the text of the button below the trial's story with this index."""
-    attacks = 1 if trial.counter else len(trial.survived)
-    if number < attacks:
-        return NEXT_ATTACK if number else LET_RAFTVIZ_ATTACK
+    if number == 0 and (trial.counter or trial.survived):
+        return LET_RAFTVIZ_ATTACK
     return KEEP_RULE if trial.option.is_rafts else TRY_ANOTHER
 
 
@@ -96,36 +111,35 @@ def _replay_story(trial: RuleTrial, attack: Attack, home: Session) -> SideStory:
     """Return the story in which the attack meets the chosen rule."""
     is_harm = trial.outcome is RuleOutcome.HARM
     replay = shown_replay(trial)
-    run = run_at_end(replay, home, _TELLING, is_harm=is_harm)
+    run = run_at_end(replay, home, _TELLING, is_harm=is_harm, is_rafts=trial.option.is_rafts)
     opening = _about(attack, "{Whose} attack, with this rule:")
     if is_harm:
         cause = f"{verdict_of(trial.outcome, attack)} {trial.option.because}"
         return _story(run, opening, replay.ending, cause, "broken")
-    cause = _about(attack, "{Whose} attack fails. But does this rule work in every run?")
+    cause = verdict_of(trial.outcome, attack)
+    if trial.counter or trial.survived:
+        cause = _about(attack, "{Whose} attack fails. But does this rule work in every run?")
     return _story(run, opening, replay.ending, cause, "good")
 
 
 def _counter_story(trial: RuleTrial, home: Session) -> SideStory:
     """Return the story in which raftviz refutes a rule that has stopped the attack."""
     assert trial.counter is not None
-    run, ending = run_at_end(trial.counter, home, _TELLING, is_harm=True), trial.counter.ending
-    opening = f"raftviz's attack, {_in_other_cluster(run)}:"
+    run = run_at_end(trial.counter, home, _TELLING, is_harm=True, is_rafts=False)
+    ending = trial.counter.ending
     if trial.outcome is RuleOutcome.STUCK:
         ending = f"Safe, but stuck. {ending}"
-    return _story(run, opening, ending, trial.option.because, "broken")
+    return _story(run, _counter_opening(run), ending, trial.option.because, "broken")
 
 
-def _survival_stories(trial: RuleTrial, home: Session) -> Iterator[SideStory]:
-    for number, (beaten, played) in enumerate(trial.survived, 1):
-        run = run_at_end(attrs.evolve(played, texts=("",) * len(played.texts)), home, _TELLING)
-        run.pace, total = _BRISK_PACE, len(trial.survived)
-        which = f"attack {number} of {total}" if total > 1 else "attack"
-        opening = f"raftviz's {which}, {_in_other_cluster(run)}. It beats the rule “{beaten.text}”."
-        yield _story(run, opening, "This attack fails too.", played.ending, "good")
+def _survival_story(played: PlayedAttack, home: Session) -> SideStory:
+    run = run_at_end(played, home, _TELLING)
+    return _story(run, _counter_opening(run), "The attack fails.", played.ending, "good")
 
 
-def _in_other_cluster(run: ContinuationSession) -> str:
-    return f"in another cluster with {counted(len(run.moment.servers), 'server')}"
+def _counter_opening(run: ContinuationSession) -> str:
+    servers = counted(len(run.moment.servers), "server")
+    return f"raftviz's attack, in another cluster with {servers}:"
 
 
 def _story(
