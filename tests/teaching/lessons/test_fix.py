@@ -118,19 +118,23 @@ def test_each_move_of_a_survived_attack_has_a_sentence():
     assert all(stories(BODY, RAFTS)[1].run.texts)
 
 
+NEEDS_IDEA = BODY.replace("elect S5 with S3 S4", "elect S5 with S2 S3 S4")
+"""The first rule stops this attack, so raftviz needs that rule's idea."""
+
+
 def test_an_author_can_say_how_an_attack_fails_under_rafts_rule():
-    body = BODY.replace("`believes: unheard`", "`believes: unheard` `failed: S3 loses.`")
+    body = NEEDS_IDEA.replace("`believes: unheard`", "`believes: unheard` `failed: S3 loses.`")
     assert stories(body, RAFTS)[1].cause == "S3 loses."
 
 
 def test_rafts_rule_holds_without_an_idea_that_ends_the_same_way():
-    body = BODY.replace("check: violated(election_safety)", "check: any_leader")
+    body = NEEDS_IDEA.replace("check: violated(election_safety)", "check: any_leader")
     assert len(stories(body, RAFTS)) == 3
 
 
 @pytest.mark.parametrize(("servers", "label"), [(5, "you"), (3, "")])
 def test_labels_stay_in_replays_and_in_ideas_with_the_lessons_cast(servers, label):
-    body = BODY.replace("Choose a rule.", "```{labels}\nS2: you\n```")
+    body = NEEDS_IDEA.replace("Choose a rule.", "```{labels}\nS2: you\n```")
     if servers == 5:
         body = body.replace("cluster 3", "cluster 5").replace("with S2\n", "with S2 S4\n")
         body = body.replace("copy S1 -> S2\n", "copy S1 -> S2 S4\n")
