@@ -60,6 +60,8 @@ class Staging:
     """The number of events before the student's last decision, or 0. Their partitions do not tear the ring."""
     is_lesson: bool = False
     """Whether a lesson or an exercise runs."""
+    tells_checks: bool = False
+    """Whether the cards tell each consistency check that decides something, even if no author quotes it."""
     is_slide: bool = False
     """Whether a class watches. Only the teacher names properties, and a row has at most one short note."""
     is_figure: bool = False

@@ -266,6 +266,17 @@ def test_closing_the_lesson_uncovers_its_cluster(student):
     assert student.person.session is session
 
 
+def test_a_replay_rests_on_a_rejection_that_the_leader_then_repairs(shared_window):
+    person = shared_window.open(Session.of_settings(Settings()))
+    lessons = Fixer(person, "repairing-a-follower").lessons
+    lessons.steps.go(next(at for at, step in enumerate(lessons.run.lesson.steps) if step.fix))
+    lessons.fixes.choose(lessons.fixes.trials.rafts)
+    player = lessons.fixes.player
+    player.show_stop(player.story.moves - 1)
+    assert "S4 rejects" in player.sentence
+    assert person.session.moment.staging.tells_checks
+
+
 def test_the_question_can_have_emphasis(shared_window, tmp_path):
     person = shared_window.open(Session.of_settings(Settings()))
     body = BODY.replace("Which rule works?", "Which rule *works*?")

@@ -93,7 +93,11 @@ def _votes_for_rivals(state: StageState, election: ShownElection) -> Iterator[tu
 
 def shows_check(state: StageState, check: ConsistencyCheck, focus: LogsFocus) -> bool:
     """Return whether the cards tell a consistency check. An author who shows the indexes shows it, too."""
-    if (check.leader, check.index, check.term) in focus.of_verdict:
+    if (
+        check.leader,
+        check.index,
+        check.term,
+    ) in focus.of_verdict or state.moment.staging.tells_checks:
         return True
     return state.moment.secrecy.features("indexes") or state.tells(
         ("note", _check_wordings(check)[:1])

@@ -73,7 +73,7 @@ def run_at_end(
     # A failed attack can still break a property that no passenger notices, but a story has only one verdict.
     checker = played.checker if is_harm else played.checker.without_violations()
     run = ContinuationSession(checker, played.stops, played.texts, secrecy)
-    staging = attrs.evolve(WATCHED_STORY, labels=played.labels)
+    staging = attrs.evolve(WATCHED_STORY, labels=played.labels, tells_checks=is_rafts)
     run.title, run.spoilers.staged = home.title, lambda: staging
     if is_harm:
         run.harms += tuple(violation.property for violation in played.violations[-1:])

@@ -79,6 +79,14 @@ def test_after_the_way_back_an_answer_gets_its_verdict(person, opened, crashed):
     assert [*lessons.progress.answers(lessons.run).values()] == [False]
 
 
+def test_a_summary_without_a_cluster_does_not_mention_its_reset(person, opened):
+    place = opened(CRASH + "# Summary\n```{rules}\nvote-once\n```\n")
+    crash(person, 4, 1)
+    click(place.buttons.on)
+    assert person.window.lessons.rules_cover_stage
+    assert RETURNED not in words(place)
+
+
 def test_next_ends_a_detour_and_says_so(person, opened):
     place = opened(CRASH + ANY_FOLLOWER)
     crash(person, 4, 1)
