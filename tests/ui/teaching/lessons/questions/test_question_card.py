@@ -7,6 +7,7 @@ from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
+from raftviz.ui.teaching.lessons.column import step_widgets
 from raftviz.ui.teaching.lessons.column.step_widgets import RETURNED
 from raftviz.ui.teaching.lessons.questions.question_card import RETURN_FIRST, PredictCard
 from tests.teaching.lessons.sample_lessons import ANY_FOLLOWER, CRASH, FIVE
@@ -79,11 +80,12 @@ def test_after_the_way_back_an_answer_gets_its_verdict(person, opened, crashed):
     assert [*lessons.progress.answers(lessons.run).values()] == [False]
 
 
-def test_a_summary_without_a_cluster_does_not_mention_its_reset(person, opened):
-    place = opened(CRASH + "# Summary\n```{rules}\nvote-once\n```\n")
+def test_a_summary_without_a_cluster_does_not_mention_its_reset(person, opened, monkeypatch):
+    monkeypatch.setattr(step_widgets, "needs_return_note", lambda _: True)
+    place = opened(CRASH + "# Summary\nText.\n```{rules}\nvote-once\n```\n")
+    assert RETURNED in words(place)
     crash(person, 4, 1)
     click(place.buttons.on)
-    assert person.window.lessons.rules_cover_stage
     assert RETURNED not in words(place)
 
 
