@@ -60,10 +60,11 @@ COMPACTION = Chapter(
         ),
         Rule(
             "send-chunks",
-            "Send a snapshot in parts",
+            "Send a snapshot if the entries are gone",
             "If a follower needs entries the leader has already replaced with a snapshot, the leader sends "
-            "the snapshot in parts. After each response, it sends the next part.",
+            "the snapshot instead.",
             (chunk_of, handle_install_snapshot_response),
+            implied="A large snapshot travels in parts. After each response, the leader sends the next part.",
             lesson="snapshots",
         ),
         Rule(

@@ -53,23 +53,22 @@ ELECTIONS = Chapter(
         Rule(
             "answer-pre-votes",
             "Answer a pre-vote without changing anything",
-            "When a server is asked whether it would vote for someone, it just answers yes or no. It doesn't "
-            "change its own term or vote.",
+            "A server says yes if it has no leader to protect and the pre-candidate's log is up-to-date. It "
+            "doesn't change its own term or vote.",
             (pre_vote.handle_pre_vote_request,),
+            implied="It says no if the proposed term is stale, or if it has voted for someone else in that term.",
             lesson="pre-vote-and-check-quorum",
             used_if=lambda options, _: options.pre_vote,
         ),
         Rule(
             "protect-leader",
             "Protect a working leader",
-            "A server that has recently heard from a leader ignores vote requests and the terms in them. That "
-            "keeps a removed or disconnected server from disrupting a working leader. For pre-votes, this "
-            "rule always applies. For real votes, it only applies with CheckQuorum or leases, or after a "
-            "membership change. A leader that isn't hearing from a majority only ignores removed servers "
-            "whose logs are no newer than its own. No server ignores a candidate that has an entry from a "
-            "later term. Without CheckQuorum, followers can end up protecting a leader that can't commit "
-            "anything.",
+            "A server that has recently heard from a leader doesn't help replace it. It says no to pre-votes.",
             (rules.hears_from_leader,),
+            implied="With CheckQuorum or leases, or after a membership change, it also ignores real vote "
+            "requests and the terms in them. A leader that isn't hearing from a majority only ignores removed "
+            "servers whose logs are no newer than its own. No server ignores a candidate that has an entry "
+            "from a later term.",
             section="§6, dissertation §4.2.3",
             lesson="pre-vote-and-check-quorum",
             used_if=_protects_leader,

@@ -21,6 +21,8 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 MONDAY = date(2026, 12, 7)
 """The cycle that begins on this day contains week 53 and New Year."""
 CYCLE = len(weekly_bug.hunt_files())
+TAUGHT = ("compact_uncommitted", "16-snapshots.md")
+"""Students attack this bug by hand to discover where a snapshot must end, so the lesson has to turn it on."""
 
 
 def lesson_after(weeks: int, days: int = 0) -> Lesson:
@@ -56,6 +58,8 @@ def test_neither_the_text_nor_another_lesson_names_the_bug(weeks: int) -> None:
     assert [line for line in text.splitlines() if bug in line] == [f"variant: hidden {bug}"]
     assert VARIANTS[bug].title not in text
     for path in catalog.lessons_in(catalog.shipped_folder()):
+        if (bug, path.name) == TAUGHT:
+            continue
         lines = path.read_text(encoding="utf-8").splitlines()
         assert not any(bug in line and line.strip().startswith("variant") for line in lines)
 

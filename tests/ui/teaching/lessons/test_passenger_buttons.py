@@ -50,8 +50,8 @@ def click(window, name):
             "snapshots#back-to-gate-b",
             "S3 Crash, S3 Restart, S1 Copy to all, Take a snapshot on S3, S3 Crash, S3 Restart",
         ),
-        ("snapshots#a-late-snapshot", "S1 Copy to all, S1 Heartbeat, S3 Deliver"),
-        ("pre-vote-and-check-quorum#stop-the-sale-for-good", "S3 Crash"),
+        ("snapshots#a-late-snapshot", "Take a snapshot on S3, S3 Deliver, S2 Time out, S3 Ask S3"),
+        ("pre-vote-and-check-quorum#stop-the-sale-for-good", "S2 Crash"),
         (
             "changing-members#add-two-servers-at-once",
             "Play, S1 Time out, S2 Ask S2, S1 +, S1 Copy to all",
