@@ -92,7 +92,7 @@ COMPACTION = Chapter(
         Rule(
             "install",
             "Keep the entries that follow a snapshot",
-            "Once the last part of a newer snapshot arrives, the snapshot replaces the follower's state "
+            "Once all of a newer snapshot has arrived, it replaces the follower's state "
             "machine and its log up to `lastIncludedIndex`. The follower only keeps later entries if its own "
             "entry at that index has the same term as in the snapshot.",
             (install_snapshot, rules.retains_suffix, rules.installed_state),
