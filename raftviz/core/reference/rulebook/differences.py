@@ -82,7 +82,7 @@ _OPTIONAL = (
     ),
     Rule(
         "skip-term",
-        "Back up a whole term at once",
+        "Go back a whole term at once",
         "A follower's rejection includes its term at `prevLogIndex` (`conflictTerm`) and the index where that "
         "term starts in its log (`conflictIndex`). If its log is too short, `conflictIndex` is its last index "
         "+ 1. The leader retries just after its own last entry from `conflictTerm`, or at `conflictIndex` if it "

@@ -32,7 +32,7 @@ _APPEND_FIELDS = (
         section="§5.3",
         fields={
             "`term`": "the receiver's `currentTerm`, so a stale leader finds out",
-            "`success`": "true if the request passed steps 1 and 2",
+            "`success`": "true if `term` wasn't stale and the previous entry matched",
         },
         lesson="repairing-a-follower",
     ),

@@ -205,7 +205,7 @@ _LEADERS = (
     ),
     Rule(
         "back-off",
-        "Back up after a rejection",
+        "Go back after a rejection",
         "If a follower replies `success` = false because its log doesn't match, subtract 1 from its `nextIndex` "
         "and retry.",
         (rules.back_off, rules.skips_terms, rules.next_index_after_rejection, backtrack_next_index),
