@@ -156,7 +156,8 @@ _VOTE_STEPS = (
         "as up-to-date as yours, reply `voteGranted` = true.",
         (handle_request_vote, rules.timer_after_vote_request),
         number="2",
-        implied="First set `votedFor` = `candidateId` and restart your election timer. Voting no doesn't restart it.",
+        implied="First set `votedFor` to this candidate (`candidateId`) and restart your election timer. "
+        "Voting no doesn't restart it.",
         lesson="a-leader-falls",
         teaches_implied=True,
     ),
