@@ -84,7 +84,7 @@ class RepeatedMove:
     def text(self) -> Text:
         """What happens in Raft's run."""
         if obstacle := self.obstacle:
-            return f"The move “{self._title}” is no longer possible: {obstacle}."
+            return f"We skip the move “{self._title}” because {obstacle}."
         action, before, after = self._action, self.before.raft, self.after.raft
         title = self._title if action and isinstance(action.act, Wake) else ""
         if action is None or after.network.is_whiteboard or after.time_us == before.time_us:

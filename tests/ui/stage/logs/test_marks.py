@@ -309,3 +309,18 @@ def test_a_lost_election_does_not_move_the_buttons_of_the_next_one():
     moves = CardMoves(state, logs_table(state, NO_SUBJECT), is_guided=True)
     offers = moves.offers(VisibleCards([3], [1], has_buttons=True), adds_servers=False)
     assert [offer.beside for offer in offers if offer.spot == "note"] == [()]
+
+
+@pytest.mark.parametrize(("bug", "is_offered"), [("", False), ("votes_counted_not_set", True)])
+def test_a_lesson_offers_to_ask_a_voter_again_if_it_would_count_again(bug, is_offered):
+    session = board("elect S1 with S2 S3; elect S5 with S4", f"5\nvariant {bug}" if bug else "5")
+    state = still_frame(session.moment).state
+    moves = CardMoves(state, logs_table(state, NO_SUBJECT), is_guided=True)
+    offers = moves.offers(VisibleCards([4], [1], has_buttons=True), adds_servers=False)
+    shown = [offer.words for offer in offers if not offer.is_quiet]
+    assert (("Resend S5's request",) in shown) is is_offered
+
+
+def test_a_vote_from_a_term_that_the_voter_has_left_names_this_term():
+    table = after("elect S2 with S1; elect S4; elect S4 with S1 S5; reach S2 -> S3")
+    assert table.rows[0].note.lines[0] == "✓ voted for S2 in term 1"

@@ -159,7 +159,7 @@ def test_both_endings_show_the_votes() -> None:
 
 def test_an_impossible_move_is_told() -> None:
     story = story_of(HALF + "elect S1 with S2\ncopy S1 -> S2\n")
-    assert "is no longer possible: S1 isn't a leader" in story.run.texts[-1]
+    assert "” because S1 isn't a leader" in story.run.texts[-1]
 
 
 def test_the_story_begins_where_the_rule_acts_in_the_preparation() -> None:

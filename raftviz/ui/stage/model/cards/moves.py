@@ -297,19 +297,26 @@ class CardMoves:
                 yield moves.all_votes_offer(moment, candidate), False
             elif server in unasked:
                 yield moves.vote_offer(moment, candidate, server), False
-        if not self._is_guided and server in (*election.answers, *election.unasked):
+        is_offered = not self._is_guided or self._counts_repeats(candidate)
+        if is_offered and server in (*election.answers, *election.unasked):
             yield from self._further_vote(election, server, leader)
+
+    def _counts_repeats(self, candidate: int) -> bool:
+        """Return whether a candidate is known to count a repeated vote, so that asking again matters."""
+        return any(it.server == candidate and it.counts_repeats for it in self.state.tallies)
 
     def _further_vote(
         self, election: ShownElection, server: int, leader: int
     ) -> Iterator[tuple[Offer, bool]]:
-        """Yield a repeated or hopeless vote request. A challenge or a selected candidate shows it."""
+        """Yield a repeated or hopeless vote request. It's quiet unless it's likely to be needed."""
         moment, candidate = self.state.moment, election.candidate
         offer, name = moves.vote_offer(moment, candidate, server), moment.naming.name
         if server not in moves.unasked_voters(moment, election):
             # This label has to fit in the place of the first request's label.
             offer = attrs.evolve(offer, label=f"Resend {name(candidate)}'s request")
-        is_shown = self._shows_rivals or candidate == self._selected
+        is_shown = (
+            self._shows_rivals or candidate == self._selected or self._counts_repeats(candidate)
+        )
         if is_shown or not (leader or server in self._leaders):
             yield offer, not is_shown
 

@@ -33,6 +33,8 @@ def vote_lines(state: StageState, answer: VoteAnswer) -> Lines:
         verdict = "✗ ignored" if is_past else "✗ ignores"
     else:
         verdict = "✗ rejected" if is_past else "✗ rejects"
+    if answer.is_granted and host.server.current_term > term and moment.secrecy.shows_terms:
+        candidate += f" in term {term}"  # The head of the card shows the vote of a later term.
     # Voters compare logs to keep committed entries, which a lesson may not have introduced yet.
     is_taught = moment.secrecy.may_add("commits") and moment.secrecy.may_add("log_checks")
     is_secret = moment.secrecy.hides_reasoning or (answer.is_granted and not is_taught)

@@ -53,6 +53,8 @@ class RecapCard(StepCard):
         if lesson.skill and is_finished:
             self.add(prose(with_full_stop(f"You can now {lesson.skill}")))
         result = f"You got {sum(answers.values())} of {len(answers)} right on the first try."
+        if lesson.ids.guesses:
+            result += " Guesses don't count."
         if earlier := len(answers.keys() - lesson.ids.questions.keys()):
             result += f" That includes {counted(earlier, 'question')} from an earlier version of this lesson."
         if any(answers.values()):

@@ -17,7 +17,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, explanation_la
 from raftviz.ui.teaching.lessons.cards.mistake_cards import replay_link, rule_widgets
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.questions.mistake_card import CONTINUE_WITH_RAFT
-from raftviz.ui.teaching.lessons.questions.question_card import answered_question
+from raftviz.ui.teaching.lessons.questions.question_card import answered_question, question_title
 from raftviz.ui.teaching.student_decisions.cards import (
     DecisionCard,
     VerdictCard,
@@ -76,7 +76,7 @@ class DecideCard(QuestionCard):
             lessons.steps.selected_answer,
             label=sentence_label(sentence, lessons, theme, scale=TASK_SCALE),
         )
-        super().__init__("", self.form)
+        super().__init__(question_title(question, lessons) if question.is_guess else "", self.form)
         self.remove_box()
         self.add_note(lessons, question, None)
         lessons.active.closed.connect(self.form.withdraw)

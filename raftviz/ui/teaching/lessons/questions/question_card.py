@@ -66,11 +66,12 @@ def _is_guess(question: Question, lessons: LessonController) -> bool:
     return question.is_guess and not lessons.is_homework
 
 
-def _title(question: Question, lessons: LessonController) -> str:
-    if question.kind == "decide":
-        return "Decide"
+def question_title(question: Question, lessons: LessonController) -> str:
+    """Return the word above an open question."""
     if _is_guess(question, lessons):
         return "Guess"
+    if question.kind == "decide":
+        return "Decide"
     if question.about_bug:  # The title of the step says the same, and code needs the room.
         return ""
     if not question.is_simulated:
@@ -124,7 +125,7 @@ class PredictCard(QuestionCard):
         assert run is not None
         slide_text = lessons.audience.slide_text
         is_answered = at in run.current.answers
-        super().__init__("" if slide_text or is_answered else _title(question, lessons))
+        super().__init__("" if slide_text or is_answered else question_title(question, lessons))
         self._slide_text = slide_text
         self.remarks: list[QWidget] = []
         """On a slide, the facts and the explanation. They stand with its text, so that the card keeps its size."""

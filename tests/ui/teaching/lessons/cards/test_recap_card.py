@@ -84,6 +84,10 @@ def test_no_score_counts_a_guess(person, tmp_path, guess):
     assert "1 of 2 right" in home_state(person)
 
 
+def test_the_score_says_that_it_leaves_out_guesses(person, tmp_path):
+    assert "Guesses don't count." in recap(person, tmp_path, RIGHT, RIGHT, WRONG)
+
+
 def test_a_wrong_answer_from_before_the_question_was_a_guess_is_no_mistake(person, tmp_path):
     person.window.lessons.progress.store.answered("test", "will-it", right=False)
     assert ANOTHER_LOOK not in recap(person, tmp_path, RIGHT, RIGHT, RIGHT)

@@ -4,7 +4,7 @@ from html import unescape
 
 import pytest
 from PySide6.QtCore import QEvent
-from PySide6.QtWidgets import QAbstractButton, QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.decisions.decision import NO, YES
@@ -58,6 +58,14 @@ def test_the_card_does_not_repeat_the_message_that_the_whiteboard_shows(window, 
     window.lessons.open(str(archived_file(tmp_path, "repairing-a-follower")))
     window.lessons.steps.begin_at(1)
     assert shown(window, DecideCard).form.description.isHidden()
+
+
+def test_a_decision_that_is_a_guess_says_so(window, tmp_path):
+    path = tmp_path / "guess.md"
+    body = REPAIR.replace("because:", "id: check\nguess: yes\nbecause:", 1)
+    path.write_text(REPAIR_HEAD + body, encoding="utf-8")
+    window.lessons.open(str(path))
+    assert "Guess" in [label.text() for label in shown(window, DecideCard).findChildren(QLabel)]
 
 
 def test_a_wrong_answer_is_a_side_trip_before_another_try(window):
