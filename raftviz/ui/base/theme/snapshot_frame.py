@@ -1,5 +1,6 @@
 """The frame of a snapshot, on cards and at the ends of a diagram's lanes."""
 
+from itertools import product
 from typing import NamedTuple
 
 import msgspec
@@ -81,20 +82,27 @@ def _tag(text: str, box: Box, look: SnapshotLook, theme: Theme, typeface: Typefa
 
 
 def _parts(look: SnapshotLook, lines: list[Box], theme: Theme, typeface: Typeface) -> Drawing:
-    """Draw each part in its longest wording that fits into the rest of a line."""
+    """Draw each part in its longest wording that fits into the rest of a line.
+
+    The first part gives up its name before its content.
+    """
     size = look.size
-    for name, wordings in look.parts:
-        indent = typeface.width(name, size) + _PADDING * size
+    for part in look.parts:
+        names = (part.name, "") if part is look.parts[0] else (part.name,)
+        indents = {
+            name: typeface.width(name, size) + _PADDING * size if name else 0 for name in names
+        }
         places = (
-            (text, at, wide)
-            for text in (*wordings, "…")
+            (name, text, at, wide)
+            for name, text in (*product(names, part.wordings), (part.name, "…"))
             for at, line in enumerate(lines)
-            if (wide := indent + typeface.width(text, size, bold=True)) <= line.w
+            if (wide := indents[name] + typeface.width(text, size, bold=True)) <= line.w
         )
         if place := next(places, None):
-            text, at, wide = place
-            line = lines[at]
-            yield typeface.in_box(name, line._replace(w=indent), size, theme.muted, align=-1)
+            name, text, at, wide = place
+            line, indent = lines[at], indents[name]
+            if name:
+                yield typeface.in_box(name, line._replace(w=indent), size, theme.muted, align=-1)
             rest = line._replace(x=line.x + indent, w=wide - indent + 1)
             yield typeface.in_box(text, rest, size, theme.text, bold=True, align=-1)
             lines[at] = line._replace(x=line.x + wide + size, w=line.w - wide - size)

@@ -32,6 +32,9 @@ _SEAT_HEIGHT, _CHIP_LINE, _CHIP_GAP = 2.3, 1.45, 0.2
 They are multiples of the text size.
 """
 
+_TIGHT_LINE = 1.05
+"""The least height of a row in a list of five or six seats, which needs a third row to be complete."""
+
 _PlacedText = tuple[int, str, int, float]
 """The number of a part, some of its text, and the line and the x coordinate at which this text begins."""
 
@@ -182,9 +185,12 @@ def _dots_and_room(look: MachineLook, box: Box, typeface: Typeface) -> tuple[Box
 
 
 def machine_chips(look: MachineLook, box: Box, typeface: Typeface) -> Sequence[Chip]:
-    """Return the newest values that fit into a state machine."""
+    """Return the newest values that fit into a state machine. Seats shrink to one line if all of them then fit."""
     values, (_, room) = look.machine.values, _dots_and_room(look, box, typeface)
     is_high = box.h >= _SEAT_HEIGHT * look.size and any(value.seat for value in values)
+    fullest = MachineLook(look.ahead or look.machine, look.size)
+    if is_high and len(_chips(fullest, room, typeface, is_high=True)) < fullest.machine.count:
+        is_high = len(_chips(fullest, room, typeface, is_high=False)) < fullest.machine.count
     chips = _chips(look, room, typeface, is_high=is_high)
     if is_high and len(chips) < sum(value.is_named for value in values):
         return max(chips, _chips(look, room, typeface, is_high=False), key=len)
@@ -201,7 +207,13 @@ def _chips(look: MachineLook, box: Box, typeface: Typeface, *, is_high: bool) ->
         values = [
             value for value in values if value.seat in seats or value.is_named or value.is_harmed
         ]
-    rows = 1 if is_high else max(1, int(box.h / (_CHIP_LINE * size)))
+    fullest = look.ahead or look.machine
+    is_long_list = any(value.seat for value in values) and len(fullest.values) == fullest.count > 4
+    rows = (
+        1
+        if is_high
+        else max(1, int(box.h / ((_TIGHT_LINE if is_long_list else _CHIP_LINE) * size)))
+    )
     high = box.h if is_high else min(box.h / rows, 1.8 * size)
     while True:
         chips, x, row = [], 0.0, 0

@@ -46,6 +46,8 @@ class ColumnRoom(msgspec.Struct, frozen=True, gc=False):
     marked: float = 0
     """The width of the rival entries above a marked column."""
     changes: frozenset[MemberChange] = frozenset()
+    deleted: tuple[Entry, ...] = ()
+    """The entries that are drawn struck through."""
 
     @property
     def spare_gain(self) -> float:
@@ -137,14 +139,14 @@ def column_text(entry: Entry) -> str:
 def _marked_width(
     room: ColumnRoom, wanted: dict[int, float], marked: tuple[int, ...], free: float
 ) -> float:
-    """Return the width of a marked column. It is a little narrower, if the others then keep their names."""
+    """Return the width of a marked column. It is narrower, if the others then keep their names."""
     others = [
         min(wide, _NAMED * room.size) for index, wide in wanted.items() if index not in marked
     ]
     share = (free - sum(others)) / max(1, len(wanted) - len(others))
     usual = _MARKED * room.size
     widest = min(max(usual, room.marked), _WIDEST * room.size)
-    return min(share, widest) if share >= usual - room.size else usual
+    return min(share, widest) if share >= _NAMED * room.size else usual
 
 
 def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> float:
@@ -158,7 +160,7 @@ def _width_limit(room: ColumnRoom, widths: Collection[float], free: float) -> fl
 
 def wanted_width(logs: tuple[Log, ...], index: int, room: ColumnRoom) -> float:
     """Return the width of a column. Only a long text asks for more than the usual width."""
-    entries = _entries_at(logs, index)
+    entries = _entries_at(logs, index) or [it for it in room.deleted if it.index == index]
     texts = [tile_text(entry) for entry in entries if entry.command]
     # The spaces keep a text away from the border, which is thick around a harm.
     changes = [change for change in room.changes if change.entry_index == index]

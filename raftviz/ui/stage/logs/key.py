@@ -108,7 +108,9 @@ def key_symbols(
         words = {**words, _HIDDEN: ("commits are unknown",)}
     if owner := next((row.index_owner for row in table.rows if row.index_owner), ""):
         stored = {PointerLook(name): POINTER_WORDS[name] for name in names}
-        words = words | {look: (f"{owner}'s {text}", text) for look, text in stored.items()}
+        words = words | {
+            look: (f"{text}, tracked by {owner}", text) for look, text in stored.items()
+        }
     tiles = _colored_samples(table)
     return tuple([tuple([(tiles.get(it, it), words[it]) for it in group]) for group in groups])
 

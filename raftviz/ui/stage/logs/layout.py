@@ -10,7 +10,7 @@ from math import ceil, floor
 from msgspec.structs import replace
 
 from raftviz.core.session.selection import PickedEntry, PickedServer
-from raftviz.raft.log import Log
+from raftviz.raft.log import Entry, Log
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.stage.logs.columns import FOLD, SNAPSHOT, ColumnRoom, columns_for, wanted_width
 from raftviz.ui.stage.logs.folding import (
@@ -156,7 +156,9 @@ def grid_for(
     changes = table.changes if table.has_commands else frozenset()
     # In a low band, two entries that are committed at one index stand side by side.
     marked = 2 * (_COMMAND + 1) * small if places.has_low_band and table.committed.conflicts else 0
-    across = ColumnRoom(left, free, small, fold, tight, term, unused, marked, changes)
+    across = ColumnRoom(
+        left, free, small, fold, tight, term, unused, marked, changes, _deleted(table)
+    )
     if is_steady and extent.has_snapshot:
         across = with_small_snapshot(table, across, last, has_note=notes > 0)
     logs, whole = _column_contents(table)
@@ -213,6 +215,12 @@ def _second_line(room: LogsRoom, places: RowPlaces, size: int, left: float, end:
     return Box(
         start, places.high + min(max(0, places.gap - line), line + size // 2), end - start, line
     )
+
+
+def _deleted(table: LogsTable) -> tuple[Entry, ...]:
+    """Return the deleted entries whose commands need room."""
+    deletions = table.focus.deletions if table.has_commands else ()
+    return tuple(entry for deletion in deletions for entry in deletion.entries)
 
 
 def _column_contents(table: LogsTable) -> tuple[tuple[Log, ...], tuple[int, ...]]:

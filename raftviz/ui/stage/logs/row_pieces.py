@@ -117,7 +117,7 @@ def beside_tiles(
     taken = [piece.box for piece in struck if piece.box.y]
     indexes = [f"{POINTER_WORDS[name]} {index}" for name, index in row.pointers]
     if row.index_owner:
-        indexes[0] = f"{row.index_owner}'s {indexes[0]}"
+        indexes[0] = f"{row.index_owner} tracks: {indexes[0]}"
     if row.machine_facts:  # A narrow line would omit plain texts before these facts.
         indexes = [NotePart(words, words) for words in indexes]
     facts = *row.facts, *indexes, *row.machine_facts

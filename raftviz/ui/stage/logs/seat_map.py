@@ -1,7 +1,8 @@
 """Arranges and draws the line above the band: the seat map with its tickets, and the clients' other results."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
+from itertools import pairwise
+from typing import Literal, NamedTuple
 
 from raftviz.ui.base.theme.geometry import Box, text_width
 from raftviz.ui.base.theme.primitives import Drawing, Figure, Typeface, polygon, round_stroke
@@ -28,6 +29,8 @@ class _Place(NamedTuple):
     look: CapsuleLook
     width: int
     id: PieceId | None = None
+    half: Literal["", "upper", "lower"] = ""
+    """Two tickets for one seat share its place, one above the other."""
 
 
 def promises_width(promises: Promises, size: int) -> float:
@@ -59,6 +62,8 @@ def _seat_map(line: Box, tickets: Sequence[Promise], size: int) -> Iterator[Piec
     """Yield the plane and its seats. The empty seats give way first, then the label, then old tickets."""
     is_low, ends = line.h < _TWO_LINES * size, round((_NOSE + _TAIL) * size)
     sold = [_ticket(it, size, is_low=is_low) for it in tickets]
+    if not is_low:
+        sold = _stacked(tickets, sold, size)
     label: tuple[str, ...] = (
         SEAT_MAP_LABEL if line.h >= _TICKET * size else (" ".join(SEAT_MAP_LABEL),)
     )
@@ -79,6 +84,22 @@ def _seat_map(line: Box, tickets: Sequence[Promise], size: int) -> Iterator[Piec
     plane = line._replace(w=ends + _width(seats) + words)
     yield Piece(PlaneLook(size, high + 4, words, label), plane)
     yield from _in_a_row(seats, Box(line.x + _NOSE * size, line.y + (line.h - high) / 2, 0, high))
+
+
+def _stacked(tickets: Sequence[Promise], sold: list[_Place], size: int) -> list[_Place]:
+    """Put two red tickets for one seat in one place. Side by side, both passengers would seem to fit."""
+    places = [*sold]
+    for at, pair in enumerate(pairwise(tickets)):
+        if (
+            pair[0].seat
+            and all(it.is_broken and it.seat == pair[0].seat for it in pair)
+            and not places[at].half
+        ):
+            upper, lower = (_ticket(it, size, is_low=True) for it in pair)
+            wide = max(upper.width, lower.width, sold[at].width)
+            places[at] = upper._replace(width=wide, half="upper")
+            places[at + 1] = lower._replace(width=wide, half="lower")
+    return places
 
 
 def _with_empty_seats(
@@ -110,7 +131,7 @@ def _result(result: Promise, size: int) -> _Place:
 
 
 def _width(places: Sequence[_Place]) -> int:
-    return sum([place.width + _GAP for place in places])
+    return sum([place.width + _GAP for place in places if place.half != "upper"])
 
 
 def _kept(places: Sequence[_Place], free: float) -> list[_Place]:
@@ -125,9 +146,13 @@ def _kept(places: Sequence[_Place], free: float) -> list[_Place]:
 
 def _in_a_row(places: Sequence[_Place], start: Box) -> Iterator[Piece]:
     x = round(start.x)
-    for look, wide, name in places:
-        yield Piece(look, start._replace(x=x, w=wide), id=name)
-        x += wide + _GAP
+    for place in places:
+        box = start._replace(x=x, w=place.width)
+        if place.half:
+            high = _LOW_TICKET * place.look.size
+            box = box._replace(y=box.y + box.h / 2 - (high if place.half == "upper" else 0), h=high)
+        yield Piece(place.look, box, id=place.id)
+        x += _width([place])
 
 
 def draw_plane(look: PlaneLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:

@@ -95,15 +95,15 @@ def test_without_room_the_state_machine_stays_only_as_the_topic(servers, room, i
 @pytest.mark.parametrize(
     ("named", "height", "drawn"),
     [
-        ("", 40, ["…", "seat 3", "Cy", "seat 4", "Dan"]),
-        ("", 20, ["…", "3: Cy", "4: Dan"]),
-        ("Ann", 40, ["…", "seat 1", "Ann", "seat 4", "Dan"]),
+        ("", 40, ["…", "seat 6", "Fay", "seat 7", "Gus"]),
+        ("", 20, ["…", "6: Fay", "7: Gus"]),
+        ("Ann", 40, ["…", "seat 1", "Ann", "seat 7", "Gus"]),
     ],
 )
 def test_a_state_machine_shows_its_newest_seats_with_their_numbers(named, height, drawn):
-    sold = enumerate(("Ann", "Bob", "Cy", "Dan"), 1)
+    sold = enumerate(("Ann", "Bob", "Cy", "Dan", "Eve", "Fay", "Gus"), 1)
     seats = tuple(ValueChip(name, seat=str(at), is_named=name == named) for at, name in sold)
-    assert fixed_texts(looks.MachineLook(MachineView(seats, 4), 12), 124, height) == drawn
+    assert fixed_texts(looks.MachineLook(MachineView(seats, 7), 12), 124, height) == drawn
 
 
 @pytest.mark.parametrize("servers", [3, 5, 12])
@@ -211,14 +211,14 @@ def test_a_single_column_of_seats_has_no_older_seat_of_a_lagging_server(sold):
 
 
 def test_the_seats_of_a_lagging_server_begin_with_the_same_seat_as_the_others():
-    seats = tuple(ValueChip(name, seat=str(at)) for at, name in enumerate(("Ann", "Bob", "Cy"), 1))
+    seats = tuple(ValueChip("Ann", seat=seat) for seat in "1234567")
     table = table_with(3, 3)
     rows = [
         replace(row, machine=MachineView(seats[:count], count))
-        for row, count in zip(table.rows, (3, 2, 3), strict=True)
+        for row, count in zip(table.rows, (7, 6, 7), strict=True)
     ]
     machines = shown(attrs.evolve(table, rows=tuple(rows)), looks.MachineLook)
-    assert [fixed_texts(piece.look, 124, 40)[:2] for piece in machines] == [["…", "seat 2"]] * 3
+    assert [fixed_texts(piece.look, 124, 40)[:2] for piece in machines] == [["…", "seat 6"]] * 3
 
 
 def test_an_empty_state_machine_has_no_text():
@@ -238,3 +238,15 @@ def test_facts_do_not_shorten_a_note_to_a_word_that_seems_to_be_about_them():
     look = looks.NoteLook(note, 12, ("matchIndex 0",))
     labels = draw_look(look, Box(0, 0, 230, 16), LIGHT, FixedTypeface())
     assert [label.text for label in labels] == ["deleted the entries 3 and 4"]
+
+
+@pytest.mark.parametrize("sold", ["1234", "12345"])
+def test_seats_shrink_to_one_line_if_all_of_them_then_fit(sold):
+    seats = tuple(ValueChip("Ann", seat=seat) for seat in sold)
+    look = looks.MachineLook(MachineView(seats, len(sold)), 12)
+    assert fixed_texts(look, 130, 40) == [f"{seat}: Ann" for seat in sold]
+
+
+def test_a_narrow_snapshot_gives_up_the_name_of_its_content_first():
+    look = SnapshotLook(1, 1, 12, (SnapshotPart("seats", ("Ann",)),))
+    assert "Ann" in fixed_texts(look, 40, 40)

@@ -140,7 +140,7 @@ def test_each_ticket_has_room_for_its_name(width):
         for piece in drawn(after(resold, SEATS), CapsuleLook, width)
         if piece.look.kind in ("harm", "receipt")
     ]
-    assert {"Ann", "Dan"} <= {it.look.lines[-1] for it in tickets if it.look.kind == "harm"}
+    assert {"1 Ann", "2 Dan"} <= {it.look.lines[-1] for it in tickets if it.look.kind == "harm"}
     assert all(0.9 * text_width(it.look.lines[-1], it.look.size) <= it.box.w for it in tickets)
 
 

@@ -182,7 +182,7 @@ def test_an_index_has_its_sign_on_its_tile_and_its_name_in_the_first_line():
     shown = [piece for piece in logs_pieces(table, grid) if piece.box.y < grid.footer.y]
     signs = {it.look.name: it.box for it in shown if isinstance(it.look, PointerLook)}
     (line,) = [it.look for it in shown if isinstance(it.look, FactsLook)]
-    assert line.facts == ("S1's matchIndex 0", "nextIndex 5")
+    assert line.facts == ("S1 tracks: matchIndex 0", "nextIndex 5")
     assert signs["next_index"].touches(grid.cell(5, 1))
 
 

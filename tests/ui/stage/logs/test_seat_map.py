@@ -54,7 +54,12 @@ def test_the_next_seat_is_shown_so_the_plane_does_not_look_sold_out():
 
 
 def test_two_tickets_for_one_seat_are_both_red():
-    assert promises(after(RESOLD)) == [("harm", "seat 1", "Ann"), ("harm", "seat 1", "Bob")]
+    assert promises(after(RESOLD)) == [("harm", "1 Ann"), ("harm", "1 Bob")]
+
+
+def test_two_tickets_for_one_seat_share_its_place():
+    upper, lower = (it.box for it in drawn(after(RESOLD)) if it.look.kind == "harm")
+    assert (upper.x, upper.y + upper.h) == pytest.approx((lower.x, lower.y))
 
 
 @pytest.mark.parametrize("more", ["", "whiteboard off"])
