@@ -248,6 +248,14 @@ REWORDED = (
     ("it doesn't know yet", "not known to be committed"),
     ("not known yet", "not known to be committed"),
     ("not marked yet", "not known to be committed"),
+    ("{server}'s matchIndex {index}", "{server} tracks: matchIndex {index}"),
+    ("{server}'s matchIndex", "matchIndex"),
+    ("{server}'s nextIndex", "nextIndex"),
+    ("no campaign", "never starts elections"),
+    ("executed {entry} as #{index}", "applied {entry} as #{index}"),
+    ("executed a different entry", "applied a different entry"),
+    ("executed out of order", "applied the wrong entries"),
+    ("executed out of order", "undid #{index} after applying it"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

@@ -38,7 +38,7 @@ def applied_in_order(context: CheckContext) -> CheckFailure | None:
     if known is None or not context.contradicted or _repeated(context):
         return None
     mistake = say(
-        "{server} skipped an entry or executed one incorrectly.",
+        "{server} skipped an entry or applied one incorrectly.",
         server=context.naming.mention(new.id),
     )
     witness = known.server if _had_state(context, known) else new.id

@@ -18,7 +18,7 @@ ROWS: Rows = {
     clients.REGISTERED_CLIENT: "{me} got a session and sent {the_request}. Every client needs a session with "
     "the <servers> before it can send commands.",
     clients.DONE: ReasonWords(
-        "{me} learned <that> {the_request} was <committed> and executed.",
+        "{me} learned <that> {the_request} was <committed> and applied.",
         fact="{me} received a response to {the_request}.",
     ),
     clients.ASK: "{me} sent {the_request} to {other}.",

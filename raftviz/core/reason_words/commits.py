@@ -50,5 +50,5 @@ ROWS: Rows = {
         "{me} applied {up_to} to its slow state machine. Until then, reads and responses to <clients> had to wait.",
         exception="{me} couldn't apply {index:entry} yet and will try again.",
     ),
-    faults.FAIL_APPLY: "The next time {me} executes a command, its first attempt will fail. Then it will try again.",
+    faults.FAIL_APPLY: "The next time {me} applies a command, its first attempt will fail. Then it will try again.",
 }

@@ -165,14 +165,16 @@ def _option_differences(usual: Options, own: Options) -> Iterator[SettingDiffere
         theirs, mine = getattr(usual, option), getattr(own, option)
         if mine == theirs:
             continue
+        label = setting_words(option, mine)
         if option == "campaign":
+            label = "starts elections" if mine else "never starts elections"
             words = "it can start elections" if mine else "it never starts an election"
         elif isinstance(mine, bool):
             verb = "uses" if mine else "doesn't use"
             words = f"it {verb} {setting_words(option, new=True)}"
         else:
             words = f"its “{option}” option is “{mine}” instead of “{theirs}”"
-        yield SettingDifference(option, setting_words(option, mine), words)
+        yield SettingDifference(option, label, words)
 
 
 def _variant_differences(

@@ -49,7 +49,7 @@ _OF_DELAY = {
     d.ACCEPT: "You rejected {sender}'s request, so it didn't get the “ok” it was waiting for.",
     d.LEAD: "You kept waiting for more votes.",
     d.STEP_DOWN: "You stepped down, so you stopped doing the leader's work.",
-    d.COMMIT: "You held an entry back, so you couldn't execute it.",
+    d.COMMIT: "You held back an entry that was safe to commit.",
     d.SAVE: "You waited for the disk before responding.",
     d.READ: "You kept the read waiting.",
 }

@@ -210,8 +210,8 @@ def _goals(by_raft: World, decided: World, decision: OpenDecision) -> Iterator[C
         index = server.commit_index + 1
         yield ClusterGoal(
             "you",
-            f"execute entry {index}",
-            f"can't execute entry {index}",
+            f"apply entry {index}",
+            f"can't apply entry {index}",
             lambda world: world.hosts[me].server.commit_index >= index,
             server.log[index],
         )

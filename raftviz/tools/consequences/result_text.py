@@ -33,7 +33,7 @@ _LEFT_BEHIND = "The other servers continue without you."
 
 NO_HARM_FOUND = "This answer is risky. It doesn't break anything here, but it could in another run."
 
-_AGREEMENT = "No two servers execute different entries at the same index."
+_AGREEMENT = "No two servers apply different entries at the same index."
 
 
 def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World) -> tuple[str, str]:
@@ -62,8 +62,8 @@ def of_harm(harm: Violation, decision: OpenDecision, yours: World, rafts: World)
     if lost_entry(harm, yours):
         return _of_loss(old, is_kept=_is_confirmed(old, rafts.moment))
     both = (
-        f"{voice.names(earlier.id)} executed {rival_words(old, new)}, "
-        f"but {voice.names(later.id)} later executed {rival_words(new, old)}"
+        f"{voice.names(earlier.id)} applied {rival_words(old, new)}, "
+        f"but {voice.names(later.id)} later applied {rival_words(new, old)}"
     )
     return f"At index {harm.index}, {both}.", _AGREEMENT
 

@@ -174,7 +174,7 @@ CLAIMS = {
         (term, whom) in e.votes_of(voter)
     ),
     r"only a group with a majority": lambda e: e.follows(*COMMITS),
-    r"was committed and executed": lambda e: e.follows("may_answer"),
+    r"was committed and applied": lambda e: e.follows("may_answer"),
     r"asked all the other servers": lambda e: e.follows("vote_request_recipients"),
     # Commits
     r"(?:That entry|because entry \d+) is from the current term(?:, | \()(\d+)": lambda e, term: (

@@ -9,7 +9,7 @@ import pytest
 
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.causes.causality_index import CausalityIndex
-from raftviz.core.explain.events.outcomes import moment_headline
+from raftviz.core.explain.events.outcomes import Headline, moment_headline
 from raftviz.core.reason_words.table import reason_title, words_for
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEvent
@@ -23,6 +23,7 @@ from raftviz.raft.reasons import SentenceForm, explain
 from raftviz.raft.sentences import filled
 from tests.core.explain.answer_texts import answer_lines, ask_why
 from tests.core.session.sample_runs import played
+from tests.core.sim.whiteboards import board
 from tests.random_runs import runs
 from tests.tools.consequences.campaign import random_scenario
 
@@ -98,3 +99,13 @@ def test_a_violation_knows_the_servers_and_clients_in_its_text(name):
     for account in accounts:
         names = {*map(session.history.naming.name, account.servers | account.clients)}
         assert names == {*re.findall(r"\b[SC]\d+", str(account))}
+
+
+def test_an_early_ticket_is_told_without_commits():
+    session = board(
+        "elect S1 with S2; request book Bob to S1", "3 machine=seats\nvariant ack_before_commit"
+    )
+    moment = attrs.evolve(session.moment, secrecy=NO_SECRETS.without(frozenset({"commits"})))
+    violation = session.violations[0]
+    told = shown_headline(Headline(violation.account, "", violation), moment)
+    assert told.sentence == "Bob gets a ticket, but the booking is only on S1."

@@ -469,7 +469,7 @@ def has_one_leader(run, term):
     return sum(has_won(run, server, term) for server in run.servers) <= 1
 
 
-@says("At index <number>, <server> executed <words>, but <server> later executed <words>")
+@says("At index <number>, <server> applied <words>, but <server> later applied <words>")
 def disagree(run, index, first, old, second, new):
     both = has_committed(run, first, old, index) and has_committed(run, second, new, index)
     return both and old != new
@@ -495,7 +495,7 @@ def is_kept(run, words):
     return agree(run) and bool(run.confirmers(words))
 
 
-@says("No two servers execute different entries at the same index")
+@says("No two servers apply different entries at the same index")
 def agree(run):
     entries = {entry for server in run.servers for entry in run.committed(server, ever=True)}
     return len(entries) == len({entry.index for entry in entries})
@@ -634,13 +634,13 @@ def you_lack(run, index):
     return not you_store(run, index)
 
 
-@says(f"You execute entry <number>{IN_TIME}")
-@says(f"You only execute entry <number>{COST}")
+@says(f"You apply entry <number>{IN_TIME}")
+@says(f"You only apply entry <number>{COST}")
 def you_have_executed(run, index):
     return run.servers[run.me].last_applied >= index
 
 
-@says("You still can't execute entry <number>")
+@says("You still can't apply entry <number>")
 def you_have_not_executed(run, index):
     return not you_have_executed(run, index)
 

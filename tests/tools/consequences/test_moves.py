@@ -123,7 +123,7 @@ def test_a_rejection_that_blocks_the_leader_is_shown_without_the_elections_of_th
 def test_the_ending_does_not_say_how_far_raft_commits():
     moves = f"{WRITTEN}; request x=B to S1; copy S1 -> S2 S3; copy S1 -> S4"
     *_, found = decided(moves, 4, "commit", 0)
-    assert found.yours.ending.startswith("You still can't execute entry 1.")
+    assert found.yours.ending.startswith("You still can't apply entry 1.")
 
 
 def test_a_copy_is_told_before_the_deletion_and_the_commit_that_it_causes():

@@ -11,9 +11,13 @@ from msgspec.structs import replace
 from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.event_words.introduced_ideas import shown_phrase
 from raftviz.core.explain.events.outcomes import Headline
+from raftviz.core.properties.properties import CORRECT_RESPONSES, Violation
 from raftviz.core.reason_words.table import say_about, words_for
 from raftviz.core.sim.history import Moment, Record
-from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase
+from raftviz.raft.messages import ClientResponse
+from raftviz.raft.sentences import NAME, NOTHING_SAID, Phrase, Text, as_phrase, say
+from raftviz.raft.state_machine import passenger_of
+from raftviz.system.text_rules import for_display
 
 if TYPE_CHECKING:
     from raftviz.core.explain.history.chronicle_lines import ChronicleLine
@@ -70,6 +74,12 @@ def _without_client_names(phrase: Phrase, *, begins_sentence: bool = True) -> Ph
 
 def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
     secrecy, phrase = moment.secrecy, told.phrase
+    if (
+        told.violation
+        and not secrecy.shows("commits")
+        and (early := _early_ticket(told.violation, moment))
+    ):
+        return Headline(early, "")
     if told.violation is not None and (told.is_violation or not secrecy.shows_terms):
         phrase = phrase if told.is_violation else told.violation.account
         phrase = phrase if secrecy.shows_terms else _whole_without_terms(phrase)
@@ -83,6 +93,34 @@ def _without_hidden_ideas(told: Headline, moment: Moment) -> Headline:
     if _has_hidden_subject(phrase, moment):
         return Headline(NOTHING_SAID, "")
     return told if phrase is told.phrase else attrs.evolve(told, phrase=phrase)
+
+
+def _early_ticket(violation: Violation, moment: Moment) -> Phrase:
+    """Tell of a ticket for an uncommitted booking without the idea of a commit. Nobody is harmed yet."""
+    if (
+        violation.property is not CORRECT_RESPONSES
+        or violation.index
+        or violation.event >= moment.count
+    ):
+        return NOTHING_SAID
+    flights = moment.branch[violation.event].flights
+    answered = {
+        (it.target, it.message.serial) for it in flights if isinstance(it.message, ClientResponse)
+    }
+    copies = [
+        (host.id, passenger_of(command.text))
+        for host in moment.state.hosts.values()
+        for entry in host.server.log
+        if (command := entry.command) and (command.client, command.serial) in answered
+    ]
+    passengers = {passenger for _, passenger in copies}
+    if len(passengers) != 1 or not all(passengers) or 2 * len(copies) > len(moment.state.hosts):
+        return NOTHING_SAID
+    return say(
+        "{passenger} gets a ticket, but the booking is only on {servers}.",
+        passenger=for_display(passengers.pop()),
+        servers=moment.naming.mentions([server for server, _ in copies]),
+    )
 
 
 def _has_hidden_subject(phrase: Phrase, moment: Moment) -> bool:

@@ -195,8 +195,8 @@ class _Conflict:
         return self._loss(self.witness, self.actor, verb)
 
     def different_commands(self) -> Harm:
-        """Mark two entries that were executed at one index, and the values that differ."""
-        harm = self._two_entries("executed")
+        """Mark two entries that were applied at one index, and the values that differ."""
+        harm = self._two_entries("applied")
         if not harm or self.actor is None or self.witness is None:
             return NO_HARM
         holder, loser = holder_and_loser(self.violation, self.witness, self.actor)

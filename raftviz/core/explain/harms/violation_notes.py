@@ -17,7 +17,7 @@ NOTES = {
     properties.LEADER_APPEND_ONLY: "deleted {entry} while leading",
     properties.LOG_MATCHING: "logs differed up to {entry}",
     properties.LEADER_COMPLETENESS: "a leader was missing {entry}",
-    properties.STATE_MACHINE_SAFETY: "executed a different entry",
+    properties.STATE_MACHINE_SAFETY: "applied a different entry",
     properties.COMMIT_QUORUM: "committed {entry} too early",
     properties.DURABLE_COMMITS: "lost {entry}",
     properties.ORDERING: "log and state disagreed at {entry}",
@@ -28,7 +28,7 @@ NOTES = {
     properties.VOTE_ONCE: "didn't keep its vote",
     properties.COMMITTED_ENTRIES_KEPT: "lost {entry}",
     properties.WRITE_BEFORE_SENDING: "sent before writing to disk",
-    properties.APPLIED_IN_ORDER: "executed out of order",
+    properties.APPLIED_IN_ORDER: "applied the wrong entries",
     properties.CORRECT_RESPONSES: "confirmed a request too early",
     properties.EXACTLY_ONCE_EXECUTION: "executed a command twice",
     properties.LINEARIZABILITY: "sent a wrong result",
@@ -79,8 +79,14 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
     template = _SENTENCES.get(raft_property, "")
     if raft_property is properties.MONOTONIC_TERM and not moment.secrecy.shows_terms:
         words, template = "forgot an election", "{server} forgot about an <election>."
+    if (
+        raft_property is properties.APPLIED_IN_ORDER
+        and isinstance(record.after, Host)
+        and record.after.server.last_applied < index
+    ):
+        words = f"undid #{index} after applying it"
     if raft_property is properties.CORRECT_RESPONSES and index:
-        template = "{server} executed {entry} in place of a confirmed command."
+        template = "{server} applied {entry} in place of a confirmed command."
     entry: Text = f"entry {index}"
     if isinstance(record.after, Host):
         actor = record.after.server

@@ -217,7 +217,7 @@ def _result_answer(course: RequestCourse) -> WhyAnswer:
             course, RequestCourse(past, rival), tickets[rival], receipt, title, steps
         )
     bug = _changed_rule(course, server, "may_answer", responded)
-    ending = "{server} responded once that entry was <committed> and executed"
+    ending = "{server} responded once that entry was <committed> and applied"
     if commit is None or commit > responded:
         ending = "{server} responded before that entry was <committed>{bug}"
         ending = "{server} responded" if past.moment.history.is_recording else ending

@@ -18,6 +18,7 @@ from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, RequestVoteRequest, RequestVoteResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.sentences import (
+    NOTHING_SAID,
     Ideas,
     Phrase,
     about_entries,
@@ -114,10 +115,17 @@ def verdict_line(decision: OpenDecision, answer: int) -> str:
     return line if is_right else f"{line} {verdict_title(decision, answer)}."
 
 
-def verdict_text(decision: OpenDecision, answer: int | None = None) -> Phrase:
-    """Return what Raft does and why. It begins with “You” if ``answer`` is right, or else “In Raft, you would”."""
+def verdict_text(
+    decision: OpenDecision, answer: int | None = None, *, has_reason: bool = True
+) -> Phrase:
+    """Return what Raft does and why. It begins with “You” if ``answer`` is right, or else “In Raft, you would”.
+
+    Without the reason, there's nothing to add to a right answer.
+    """
+    if answer == decision.right and not has_reason:
+        return NOTHING_SAID
     return say(
-        "{you} {deed}. {reason}.",
+        "{you} {deed}. {reason}." if has_reason else "{you} {deed}.",
         you="You were right to" if answer == decision.right else "In Raft, you would",
         deed=decision.deed(decision.right),
         reason=capitalized(decision.reason()),

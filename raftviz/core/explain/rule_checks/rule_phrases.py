@@ -379,7 +379,7 @@ class RulePhrases:
             return StepPhrase(f"doesn't execute {words}: the session has expired")
         if result[0] is replica and command.client:
             return StepPhrase(f"doesn't execute {words} again")
-        return _detail(f"executes {words}")
+        return _detail(f"applies {words}")
 
     def applied_after_failure(self, result: int, last_applied: int, index: int) -> StepPhrase:
         verb = "stays" if result == last_applied else "becomes"

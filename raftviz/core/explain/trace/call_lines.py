@@ -168,7 +168,7 @@ class CallLines:
         elif own is None:
             check = f"no entry at prevLogIndex {index}: the log ends at {log.last_index}"
         else:
-            check = f"log[{index}].term {own} {'=' if own == term else '≠'} prevLogTerm {term}"
+            check = f"entry {index}'s term {own} {'=' if own == term else '≠'} prevLogTerm {term}"
         yield _step("entries-match", check, passes=result)
         request = self._message
         if result and isinstance(request, AppendEntriesRequest) and not request.entries:
@@ -180,7 +180,9 @@ class CallLines:
         if first <= log.last_index:
             old, new = log.term_at(first), result.term_at(first)
             is_conflict = new not in (None, old)
-            check = f"log[{first}].term {old} ≠ the new entry's term {new}" if is_conflict else ""
+            check = (
+                f"entry {first}'s term {old} ≠ the new entry's term {new}" if is_conflict else ""
+            )
             deed = f"deletes {span(first, log.last_index)}"
             yield TraceLine("replace-entries", check, deed=deed)
         else:
@@ -321,7 +323,8 @@ class CallLines:
             check = self._copies(max(own, commit_index + 1), *self._counted)
             yield TraceLine("commit", check, Mark.of(has_risen), sets=sets)
         else:
-            terms = _compared(f"log[{replicated}].term", term, "currentTerm", current)
+            age = "the current term" if term == current else f"not the current term ({current})"
+            terms = f"and entry {replicated} is from term {term}, {age}"
             check = f"{self._copies(replicated, *self._counted)}, {terms}"
             yield TraceLine("commit", check, Mark.of(has_risen), sets=sets)
             if term != current and not has_risen:

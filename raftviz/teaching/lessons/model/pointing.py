@@ -234,6 +234,15 @@ def marked_words(question: Question, servers: int, answer: float) -> str:
     return listed(names) if names else "none"
 
 
+def mistaken_marks(question: Question, servers: int, answer: float, correct: float) -> str:
+    """Say which of several marks were too many, and which were missing."""
+    given, right = int(answer), int(correct)
+    parts = ("The correct answer doesn't include", given & ~right), ("You missed", right & ~given)
+    return " ".join(
+        f"{start} {marked_words(question, servers, marks)}." for start, marks in parts if marks
+    )
+
+
 def lettered_choices(question: Question, servers: int) -> dict[float, str]:
     """Return the answers for a class, by their values. They have letters, unless they name objects in the picture."""
     if isinstance(question, CaseQuestion):

@@ -124,6 +124,13 @@ class Answer:
         return self.is_own and (departure is None or departure.is_after_answer or self.is_right)
 
     @property
+    def is_incomplete(self) -> bool:
+        """Whether the student has marked some of the right objects, and no others."""
+        if self.question.kind != "several" or self.is_right or self.value <= 0:
+            return False
+        return not int(self.value) & ~int(self.correct.value or 0)
+
+    @property
     def has_verdict(self) -> bool:
         """Whether the student sees the result, and has answered about the cluster that the question means."""
         return self.is_revealed and (self.departure is None or self.departure.is_after_answer)

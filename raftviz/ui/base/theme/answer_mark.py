@@ -27,7 +27,6 @@ BADGE = 10.0
 
 TICK = (((-0.48, 0.04), (-0.12, 0.4), (0.5, -0.36)),)
 CROSS = ((-0.36, -0.36), (0.36, 0.36)), ((0.36, -0.36), (-0.36, 0.36))
-EXCLAMATION = ((0.0, -0.58), (0.0, 0.12)), ((0.0, 0.38), (0.0, 0.6))
 
 
 def answer_glyph(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Drawing:
@@ -47,9 +46,8 @@ def answer_glyph(box: Box, mark: AnswerMark, theme: Theme, corner: float) -> Dra
 
 
 def _verdict(at: tuple[float, float], mark: AnswerMark, theme: Theme) -> Drawing:
-    """Draw a tick or a cross on a chosen object. One that the student missed gets “!” on a hollow disc."""
-    sign = {"right": TICK, "wrong": CROSS, "missed": EXCLAMATION}[mark]
-    color = theme.good if mark == "right" else theme.muted
+    """Draw a tick or a cross on a chosen object. One that the student missed gets a tick on a hollow disc."""
+    sign, color = (CROSS, theme.muted) if mark == "wrong" else (TICK, theme.good)
     fill, ink = (theme.surface, color) if mark == "missed" else (color, theme.surface)
     yield Figure(circle(*at, BADGE), Stroke(ink, 1.5), fill)
     yield Figure(polylines(*sign, size=BADGE, at=at), Stroke(ink, 2.2))

@@ -241,7 +241,7 @@ class MachinesView(IndexedPage[EventIndex]):
     """
 
     EMPTY = (
-        "No commands have been executed yet. Press C to send one. Once the servers execute it, this table "
+        "No commands have been applied yet. Press C to send one. Once the servers apply it, this table "
         "will show each server's data."
     )
 

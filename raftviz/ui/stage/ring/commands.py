@@ -290,7 +290,7 @@ DISK_COMMANDS: tuple[WindowCommand, ...] = (
     ),
     action_command(
         acts.FailApply, ("fail-apply", "Make the next command fail", "Disk"), "Shift+W",
-        "Make the next command fail when this server executes it. The server then tries again.",
+        "Make the next command fail when this server applies it. The server then tries again.",
     ),
     action_command(
         acts.Damage, ("damage", "Damage the disk", "Disk"), "Shift+D",

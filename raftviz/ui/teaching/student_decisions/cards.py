@@ -149,18 +149,27 @@ class VerdictCard(QWidget):
     """Says whether an answer is right, unsafe, harmless or too careful.
 
     Raft's reason counts the message, so the card ``explains`` only while the stage shows its arrival.
+    If an author's reason follows, the card leaves out its own.
     """
 
     def __init__(
-        self, decision: OpenDecision, answer: int, *, explains: bool, note: str = ""
+        self,
+        decision: OpenDecision,
+        answer: int,
+        *,
+        explains: bool,
+        note: str = "",
+        has_reason: bool = True,
     ) -> None:
         super().__init__()
         self.title = decision_verdict(decision, answer)
-        reason = str(words.verdict_text(decision, answer)) if explains else ""
+        reason = (
+            str(words.verdict_text(decision, answer, has_reason=has_reason)) if explains else ""
+        )
         self.reason = text_label(reason, scale=EXPLANATION_SCALE)
         notes = [text_label(note, tone="accent", scale=READING_SCALE)] if note else []
         column_layout(self, self.title, *notes, self.reason, margins=0, spacing=10)
-        self.reason.setVisible(explains)
+        self.reason.setVisible(bool(reason))
         self.setAccessibleName(f"{words.verdict_title(decision, answer)}. {reason}".strip())
 
 

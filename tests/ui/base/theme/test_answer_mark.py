@@ -7,7 +7,6 @@ import pytest
 from raftviz.ui.base.theme.answer_mark import (
     BADGE,
     CROSS,
-    EXCLAMATION,
     TICK,
     AnswerMark,
     answer_glyph,
@@ -23,10 +22,15 @@ def test_only_an_unmarked_candidate_is_dashed(mark):
     assert any(it.stroke and it.stroke.dashes for it in figures) == (mark == "candidate")
 
 
-@pytest.mark.parametrize(
-    ("mark", "sign"), [("right", TICK), ("missed", EXCLAMATION), ("wrong", CROSS)]
-)
-def test_each_verdict_is_a_disc_with_a_sign_of_its_own(mark, sign):
+@pytest.mark.parametrize(("mark", "sign"), [("right", TICK), ("missed", TICK), ("wrong", CROSS)])
+def test_each_verdict_is_a_disc_with_a_tick_or_a_cross(mark, sign):
     figures = answer_glyph(Box(0, 0, 40, 40), mark, LIGHT, 20)
     contours = [circle(34, 6, BADGE), polylines(*sign, size=BADGE, at=(34, 6))]
     assert [figure.contour for figure in figures] == contours
+
+
+def test_a_missed_object_does_not_look_like_a_chosen_one():
+    right, missed = (
+        next(answer_glyph(Box(0, 0, 40, 40), mark, LIGHT, 20)) for mark in ("right", "missed")
+    )
+    assert right.fill != missed.fill

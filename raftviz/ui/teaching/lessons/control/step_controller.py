@@ -46,12 +46,12 @@ def _plays_mistake(run: "LessonRun", answer: "Answer") -> bool:
 
 
 def _earns_retry(run: "LessonRun", mistake: "Answer") -> bool:
-    """Return whether a wrong answer has a story, after which the student tries again."""
+    """Return whether a wrong answer is incomplete or has a story, so that the student tries again."""
     from raftviz.ui.teaching.student_decisions.played_idea import refutation  # noqa: PLC0415 - slow to import
 
     if mistake.question.kind == "several" and run.current.tried(mistake.question):
         return False  # No combination of marks can be ruled out, so the tries might never end.
-    return _plays_mistake(run, mistake) or refutation(mistake, run) is not None
+    return mistake.is_incomplete or _plays_mistake(run, mistake) or bool(refutation(mistake, run))
 
 
 class StepController(QObject):
@@ -139,6 +139,8 @@ class StepController(QObject):
             value, poll, may_retry=not has_one_try, has_story=partial(_earns_retry, run)
         )
         given = answer or run.current.wrong_tries[-1].answer
+        if answer is None and given.is_incomplete:
+            self.selected_answer.value = value
         if _plays_mistake(run, given):
             if answer is not None:
                 run.reveals.show_stop(answer)

@@ -119,10 +119,13 @@ class DecidedCard(QuestionCard):
             return
         self.is_finished, explains = True, not lessons.side_trips.is_away
         note = _picture_note(answer, run, lessons) if explains else ""
-        verdict = VerdictCard(decision, int(answer.value), explains=explains, note=note)
+        because = question.own_because
+        verdict = VerdictCard(
+            decision, int(answer.value), explains=explains, note=note, has_reason=not because
+        )
         self.verdict = verdict.title
         self.add(verdict)
-        if explains and (because := question.own_because):
+        if explains and because:
             self.add(explanation_label(because, lessons, theme, scale=EXPLANATION_SCALE))
         self.add_note(lessons, question, answer)
         if player := lessons.side_trips.player_of(answer):

@@ -61,31 +61,24 @@ def point_instruction(question: Question, servers: int) -> str:
 
 
 class PointResult(QLabel):
-    """Says which objects of an answer are wrong and missed. The stage can show this, too."""
+    """Shows on the stage which objects of an answer are right. On a slide, it also names them."""
 
     def __init__(self, answer: Answer, run: LessonRun) -> None:
         super().__init__(wordWrap=True)
         self._answer, self._session, self._count = answer, run.session, run.session.count
         self._answers = point_answers(answer.question, run, answer.asked_at)
 
-    def add_differences(self, correct: float) -> None:
-        """Say in words which of several marks are wrong, and which are missing."""
-        if self._answers.several and self._answer.is_own:
-            given, right = int(self._answer.value), int(correct)
-            parts = ("Wrong", given & ~right), ("Missed", right & ~given)
-            lines = (f"{word}: {self._answers.words(part)}." for word, part in parts if part)
-            self.setText(" ".join(lines))
-
     def add_correct_answer(self, correct: float) -> None:
-        """Name the correct answer, too."""
-        self.setText(f"{self.text()} Correct answer: {self._answers.words(correct)}.".strip())
+        """Name the correct answer."""
+        self.setText(f"Correct answer: {self._answers.words(correct)}.")
 
-    def show_on_stage(self, controller: SessionController) -> None:
-        """Show the verdicts on the stage, until it shows another moment."""
+    def show_on_stage(self, controller: SessionController, *, is_guess: bool) -> None:
+        """Show the verdicts on the stage, until it shows another moment. A guess gets no crosses."""
         answer, answers = self._answer, self._answers
         correct = answers.objects(answer.correct.value)
         # Without an own answer, nothing is missed.
         marked = answers.objects(answer.value) if answer.is_own else correct
+        marked = marked & correct if is_guess else marked
         self._lease = StageLease(controller, self)
         self._lease.ask(PictureQuestion(frozenset(answers.values), marked=marked, correct=correct))
         controller.state_changed.connect(self._end_at_other_moment)

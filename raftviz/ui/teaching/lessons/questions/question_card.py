@@ -8,7 +8,12 @@ from raftviz.core.explain.rule_checks.decision_text import answer_line
 from raftviz.core.sim.history import Moment
 from raftviz.teaching.lessons.markup.pointer_marks import without_pointers
 from raftviz.teaching.lessons.model.paper_text import slide_question
-from raftviz.teaching.lessons.model.pointing import lettered_choices, marked_words, targets_of
+from raftviz.teaching.lessons.model.pointing import (
+    lettered_choices,
+    marked_words,
+    mistaken_marks,
+    targets_of,
+)
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.parsing.editions import OWN_LESSON
 from raftviz.teaching.lessons.running.answers import answer_prose, order_name
@@ -45,7 +50,8 @@ RIGHT, WRONG = "✓ Correct.", "✗ Not correct."
 
 NO_MISTAKE = "That means the explanation doesn't apply, and your answer won't count as a mistake."
 _WATCH = "Watch the simulation. The correct answer will appear here."
-ONLY_A_GUESS = "You had no way of knowing, so this doesn't count as a mistake."
+ONLY_A_GUESS = "That's OK, it was only a guess."
+RIGHT_SO_FAR = "That's right so far, but there's more. What else would you add?"
 SEVERAL_HANDS = "Raise your hand for every answer you think is right."
 VOTE_AGAIN = "Convince your neighbor, then vote again."
 TRY_AGAIN = "Try another answer."
@@ -137,6 +143,7 @@ class PredictCard(QuestionCard):
             answer = attrs.evolve(answer, is_revealed=False)
         self._answer, self._is_away = answer, lessons.side_trips.is_away
         self._tried = step.tried(question)
+        self._is_incomplete = any(it.is_incomplete for it in step.tries(question)[-1:])
         self.is_finished = answer is not None and answer.is_revealed
         self._is_open = answer is None and at == step.block_index
         """Whether the student can answer now."""
@@ -163,7 +170,8 @@ class PredictCard(QuestionCard):
         # After a story, the cross on a single answer says enough.
         repeats_try = question.allows_retry or question.kind == "several"
         if answer is None and self._tried and self.departure is None and repeats_try:
-            self._add_answer_line(self._tried[-1], run, is_right=False)
+            is_right = None if self._is_incomplete else False
+            self._add_answer_line(self._tried[-1], run, is_right=is_right)
         self._add_verdict()
         self.way_back = self._add_way_back()
         self.again = self._add_again_button(run)
@@ -288,11 +296,10 @@ class PredictCard(QuestionCard):
             self.marked.append(result)
             self._remark(result)
             if answer.has_verdict and answer.correct.value is not None:
-                result.add_differences(answer.correct.value)
                 if self._slide_text is not None and self.result is None:
                     result.add_correct_answer(answer.correct.value)
                 if at == max(step.answers) and not _needs_stage(run):
-                    result.show_on_stage(stage)
+                    result.show_on_stage(stage, is_guess=_is_guess(self._question, self._lessons))
             result.setVisible(bool(result.text()))
 
     def _point_form(self, run: LessonRun, stage: SessionController) -> AnswerForm:
@@ -389,6 +396,8 @@ class PredictCard(QuestionCard):
             if answer and answer.has_verdict:
                 result = f"{WITHOUT_CHANGE}\n\n{self._explanation(answer)}"
             return f"{self.departure.sentence} {RETURN_FIRST if answer is None else result}"
+        if answer is None and self._is_incomplete:
+            return RIGHT_SO_FAR
         # Only an author who has planned a second try has kept the right answer out of this text.
         if answer is None and self._tried and question.allows_retry:
             return f"{question.why_wrong(self._tried[-1])} {TRY_AGAIN}".strip()
@@ -413,10 +422,12 @@ class PredictCard(QuestionCard):
             correct = f"{answer.poll.words(place)} {correct}"
         elif answer.is_right and answer.is_own:
             correct = ""
+        elif answer.is_own and question.kind == "several" and (run := self._lessons.run):
+            correct = mistaken_marks(question, run.lesson.servers, answer.value, truth)
         elif question.about_bug == "code" and not is_marked:
             correct = "The correct answer has a check mark."
         if answer.is_own and not answer.is_right and _is_guess(question, self._lessons):
-            correct = f"{ONLY_A_GUESS} {correct}"
+            correct = f"{correct} {ONLY_A_GUESS}"
         gap = " " if self._slide_text else "\n\n"
         explanation = f"{correct}{gap}{question.because}".strip()
         return "\n\n".join(filter(None, (self._why_wrong(answer), explanation)))

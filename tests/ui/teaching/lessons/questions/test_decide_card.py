@@ -21,7 +21,7 @@ from tests.teaching.lessons.lesson_steps import archived_file
 from tests.teaching.lessons.sample_lessons import REPAIR, REPAIR_HEAD, lesson
 from tests.ui.answering import give_answer
 from tests.ui.teaching.lessons.handouts.handout_html import handout
-from tests.ui.teaching.lessons.lesson_panel import card
+from tests.ui.teaching.lessons.lesson_panel import card, words
 
 pytestmark = pytest.mark.slow
 
@@ -79,7 +79,7 @@ def test_a_wrong_answer_is_a_side_trip_before_another_try(window):
         shown(window, ConsequenceView).main.click()
     assert window.controller.session is run.session
     decide(window, NO)
-    assert not shown(window, VerdictCard).reason.isHidden()
+    assert "The check protects the log." in words(shown(window, DecidedCard))
     window.lessons.steps.read_on()
     assert shown(window, DecideCard).form.decision.right == YES
 
@@ -246,3 +246,8 @@ def test_the_stage_takes_the_answer_after_the_endings_were_left(window, qtbot, t
         window.lessons.active.start(window.lessons.active.text, 3)
     qtbot.wait(1)  # The old cards withdraw their questions.
     assert set(window.stage.logs.answers.marks.values()) == {"candidate"}
+
+
+def test_an_authors_reason_replaces_the_generated_one(window):
+    decide(window, NO)
+    assert shown(window, VerdictCard).reason.text() == ""

@@ -15,7 +15,6 @@ from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.shared_run import shared_step
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.marks import answer_marks, box_of, fold_of
-from raftviz.ui.teaching.lessons.questions.point_answers import PointResult
 from raftviz.ui.teaching.lessons.questions.question_card import PredictCard
 from tests.teaching.lessons.point_lessons import ENTRIES, HEAD, LESSON, MESSAGES, SERVERS
 from tests.teaching.lessons.sample_lessons import lesson
@@ -120,7 +119,14 @@ def test_the_second_try_shows_right_wrong_and_missed_objects(person: Person) -> 
         person.window.controller.picture_question.verdict, map(PickedServer, range(1, 6))
     )
     assert [*verdicts] == ["right", "missed", "missed", "wrong", None]
-    assert card(person).findChild(PointResult).text() == "Wrong: S4. Missed: S2 and S3."
+    assert "include S4. You missed S2 and S3." in card(person).verdict.text()
+
+
+def test_an_incomplete_answer_keeps_its_marks_and_asks_for_more(person: Person) -> None:
+    give_answer(person.window, 1 + 2)
+    person.window.lessons.side_trips.close()
+    assert open_form(person.window).value == 1 + 2
+    assert "right so far" in card(person).verdict.text()
 
 
 def test_the_only_mark_can_be_changed_until_it_is_confirmed(person: Person) -> None:
