@@ -91,7 +91,7 @@ COMPACTION = Chapter(
         ),
         Rule(
             "install",
-            "Keep the entries that follow a snapshot",
+            "Keep or discard the entries after a snapshot",
             "Once all of a newer snapshot has arrived, it replaces the follower's state "
             "machine and its log up to `lastIncludedIndex`. The follower only keeps later entries if its own "
             "entry at that index has the same term as in the snapshot.",

@@ -369,7 +369,10 @@ def test_enter_leads_through_the_story_to_the_lesson_without_the_bad_luck(
     assert WITHOUT_BAD_LUCK in spoken(person)
 
 
-def test_a_right_answer_is_explained_as_what_the_student_does(person, lessons):
+def test_a_right_answer_is_explained_as_what_the_student_does(person, lessons, tmp_path):
+    text = REPAIR.replace("because: The check protects the log.\n", "")
+    (path := tmp_path / "no-reason.md").write_text(REPAIR_HEAD + text, encoding="utf-8")
+    assert lessons.open(str(path))
     decision = lessons.run.current.open_decision
     give_answer(person.window, NO)
     person.wait(5, frames=50)
