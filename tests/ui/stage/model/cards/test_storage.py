@@ -30,7 +30,7 @@ from raftviz.ui.stage.model.cards.focus import focus_of
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
 from tests.core.sim.whiteboards import COMMITTED, board
-from tests.teaching.lessons.lesson_steps import step_of
+from tests.teaching.lessons.sample_lessons import start_lesson
 
 UNSAVED_VOTE = "variant-on vote_not_persisted; elect S1 with S2 S3"
 UNSAVED_ENTRY = f"{COMMITTED}; request x=B to S1; copy S1 -> S2 but hold write"
@@ -202,7 +202,11 @@ def test_an_old_backup_loses_what_was_on_disk():
 
 
 def test_the_shelves_stay_while_the_way_to_their_question_plays():
-    run = step_of("what-must-be-on-disk", "the-power-fails")
+    run = start_lesson(
+        "# Look\n\nLook at the disks.\n\n```{watch}\nshow: disks, memory\nhide: shelves\n```\n\n"
+        "```{play} Watch.\nrequest x=1 to S1\nrun 50ms\n```\n\n"
+        "```{predict} Is it saved?\n- [x] Yes\n- [ ] No\n```\n"
+    )
     run.reveals.replay_from(run.play_action())
     assert run.view.secrecy.shows("memory")
     run.session.go_to_end()
