@@ -256,6 +256,10 @@ REWORDED = (
     ("executed a different entry", "applied a different entry"),
     ("executed out of order", "applied the wrong entries"),
     ("executed out of order", "undid #{index} after applying it"),
+    ("acked #{index} but hasn't saved it", "acknowledged #{index} without saving"),
+    ("acked #{index}, but its snapshot differs", "acknowledged #{index}, but its snapshot differs"),
+    ("acked #{index} before saving it", "acknowledged #{index} before saving"),
+    ("ignored: already acked", "ignored: already counted"),
 )
 """Rows of (old, new), oldest first. Add yours at the end, and never change a row.
 

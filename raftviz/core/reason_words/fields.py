@@ -149,7 +149,7 @@ def _why_not_on_disk(values: Values) -> str:
         return "that data wasn't on disk"
     if values["was_writing"]:
         return "it hadn't finished writing that data to disk"
-    return "a changed rule had kept it from writing that data to disk"
+    return "it never wrote that data to disk"
 
 
 # Snapshots, clients and extensions

@@ -133,7 +133,7 @@ ROWS: Rows = {
         "{me} ignored a rejection from {other} <because> {other}'s match index was already {index}. That "
         "means {other} has {up_to}, so the rejection may be an old message.",
         plain="{me} ignored a rejection from {other} <because> {other}'s match index was already {index}.",
-        label="ignored: already acked",
+        label="ignored: already counted",
     ),
     why.NOTHING_NEW: ReasonWords(
         "{me} didn't learn anything new about {other}'s log from the response.",

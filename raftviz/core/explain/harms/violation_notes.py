@@ -94,15 +94,15 @@ def violation_note(moment: Moment, violation: Violation) -> tuple[list[int], str
         if raft_property in _ABOUT_COPIES and (
             follower := _false_confirmer(moment, violation, actor)
         ):
-            servers, words = [follower], f"acked #{index} but hasn't saved it"
+            servers, words = [follower], f"acknowledged #{index} without saving"
             template = "{server} acknowledged {entry} but doesn't have it on disk."
             host, term = moment.state.hosts[follower], actor.log.term_at(index) or 0
             log = host.server.log
             if index <= log.snapshot_index and not log_holds(log, index, term):
-                words = f"acked #{index}, but its snapshot differs"
+                words = f"acknowledged #{index}, but its snapshot differs"
                 template = "{server} acknowledged {entry}, but its snapshot has a different entry at that index."
             elif log_holds(host.disk.durable.log, index, term):
-                words = f"acked #{index} before saving it"
+                words = f"acknowledged #{index} before saving"
                 template = "{server} acknowledged {entry} before writing it to disk."
     return servers, words, say(template, server=moment.naming.mentions(servers), entry=entry)
 

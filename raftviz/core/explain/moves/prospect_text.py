@@ -36,7 +36,7 @@ def prospect_sentence(move: PlayedMove, election: ShownElection) -> Text:
     elif election.prospect is Prospect.OPEN and not answers:
         template = "{me} timed out and is asking for <votes>[ in <term> {term}]."
         if not (moment.staging.hides_moves or moment.staging.is_slide):
-            template += " You're the network. Which servers does its request reach?"
+            template += " Choose which servers get its request."
     elif election.prospect is Prospect.NEXT_TERM:
         template = "{me} can't win <term> {term}" + (" without {absent}" if absent else "")
         reason = "{spent} already <voted> in that term" if spent else "{refusing} voted no"

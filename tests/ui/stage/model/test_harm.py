@@ -248,4 +248,4 @@ def test_a_move_tells_a_deletion_and_not_the_disk_write_after_it():
 
 def test_a_note_stops_calling_an_entry_unsaved_when_it_is_on_disk():
     session = board(f"{SOLD}; elect S2", "3 machine=seats\nvariant log_not_persisted")
-    assert harm_of(session).notes == ((2, "acked #1 before saving it"),)
+    assert harm_of(session).notes == ((2, "acknowledged #1 before saving"),)
