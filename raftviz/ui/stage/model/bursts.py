@@ -129,7 +129,11 @@ class _BurstReplay:
         old, new = before.backdrop.network, self._state.backdrop.network
         if old is not new and old != new:
             self._changed = None
-        return ring_occupants(self._state)
+        occupants, shown = ring_occupants(self._state), self._finder.states[0].backdrop
+        if not shown.is_quiet:
+            return occupants
+        # A course only applies to the same curve, so the servers must stand where a lesson shows them.
+        return occupants._replace(bug_words=shown.bug_words, keeps_badge_room=True)
 
     def changes(self, *, has_words: bool, wants_all: bool) -> list[MessageState] | None:
         if (changed := self._changed) is None or wants_all:

@@ -99,7 +99,8 @@ def _run_of(state: StageState) -> tuple[object, ...]:
     """Return all that the replay of a burst depends on."""
     moment = state.moment
     hidden = moment.secrecy, moment.history.hidden_variants, moment.history.is_bug_hunt
-    return moment.branch, hidden, state.reserved, moment.staging.is_figure
+    placing = state.reserved, state.backdrop.is_quiet, moment.staging.labels
+    return moment.branch, hidden, placing, moment.staging.is_figure
 
 
 def _with_past(state: StageState, flight: Flight, burst: int | None) -> MessageState:

@@ -8,6 +8,7 @@ import attrs
 import pytest
 
 from raftviz.core.explain.events.subject import subject_of
+from raftviz.ui.stage.model.state import quieted
 from raftviz.ui.stage.ring.frames import RingPictures
 from tests.core.sim.worlds import do, played
 from tests.ui.stage.random_runs import every_moment, random_run
@@ -69,6 +70,14 @@ def test_the_places_do_not_depend_on_the_way_to_a_moment(start):
     times = [*range(0, 24_000, 4_000), *range(400_000, 380_000, -4_000), 15_000, 9_000]
     for frame in frames(seen, times):
         assert places(scene.picture(frame, RING)) == places(RingPictures().picture(frame, RING))
+
+
+def test_tokens_give_way_in_a_lesson_too():
+    frame = frame_at(now(played("cluster 5 seed=2\ntimeout S5\nrun 4ms").world))
+    picture = RingPictures().picture(attrs.evolve(frame, state=quieted(frame.state)), (322, 590))
+    boxes = [sign.box for sign in picture.tokens]
+    assert len(boxes) == 4
+    assert not any(box.touches(other) for box, other in combinations(boxes, 2))
 
 
 @pytest.mark.slow
