@@ -91,6 +91,25 @@ def test_labels_and_a_tally_do_not_cover_each_other(size):
     assert not any(first.touches(second) for first, second in combinations(boxes, 2))
 
 
+@pytest.mark.parametrize("server", range(1, 6))
+@pytest.mark.parametrize("width", range(260, 400, 20))
+def test_the_tail_of_a_tally_crosses_no_label(server, width):
+    text = text_with(f"S{server}: you").replace("elect S1", f"elect S{server}")
+    picture = cluster_picture(
+        still_frame(LessonRun(read_lesson(text, "t")).session.moment), (width, 590)
+    )
+    ((_, label),), (tally,) = picture.plan.server_labels, picture.tallies
+    assert not label.meets(tally.tail[:2], tally.tail[2:])
+
+
+@pytest.mark.parametrize(("label", "count"), [("you", 0), ("the voter", 1)])
+def test_the_deciding_server_reads_you_only_once(label, count):
+    moment = run_with(f"S2: {label}", DECISION).session.moment
+    picture = cluster_picture(still_frame(moment), (400, 560))
+    assert [text for text, _ in picture.plan.server_labels] == [label]
+    assert picture.server(2).face.lines.count("you") == count
+
+
 @pytest.mark.usefixtures("qapp")
 def test_the_ring_is_painted_again_if_only_a_label_changes():
     painter, images = Painter(LIGHT, "", 1), []

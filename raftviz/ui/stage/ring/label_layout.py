@@ -6,18 +6,23 @@ import attrs
 
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
 from raftviz.ui.stage.ring.layout_types import RingLayout, RingPosition, line_height
+from raftviz.ui.stage.ring.tally_places import tally_room
 
 
 @lru_cache(maxsize=64)
 def with_server_labels(plan: RingLayout, labels: tuple[tuple[int, str], ...]) -> RingLayout:
-    """Return a layout with each label beside its disc. A label without room is only on its card."""
+    """Return a layout with each label beside its disc, if possible not where its tally would be.
+
+    A label without room is only on its card.
+    """
     for server, text in labels:
         if server not in plan.servers:
             continue
         wide = round(text_width(text, plan.font, bold=True) + plan.font)
         boxes = filter(plan.is_free, plan.around_disc(server, wide, line_height(plan.font) + 2))
-        if places := [(_cost(plan.servers[server], box), box) for box in boxes]:
-            plan = attrs.evolve(plan, server_labels=(*plan.server_labels, (text, min(places)[1])))
+        room, disc = tally_room(plan, server), plan.servers[server]
+        if places := [(bool(room and room.touches(box)), _cost(disc, box), box) for box in boxes]:
+            plan = attrs.evolve(plan, server_labels=(*plan.server_labels, (text, min(places)[2])))
     return plan
 
 

@@ -87,7 +87,8 @@ def _lines(plan: RingLayout, server: ServerState, *, is_own: bool) -> tuple[str,
     has_bar = server.status is Status.CRASHED or bool(server.exclusion)
     if term and not has_bar and server.is_seen:
         choices += (f"term {term}",), (f"t{term}",)
-    if is_own:
+    is_labeled = server.label == "you" and "you" in dict(plan.server_labels)
+    if is_own and not is_labeled:
         choices = [*((*lines, "you") for lines in choices), *choices, ("you",)]
     # The bar of a crashed or removed server can reach beyond its disc.
     size = bar_font(plan.font, plan.radius) if has_bar else small_font(plan.font)

@@ -84,11 +84,17 @@ def _tight_places(plan: RingLayout, server: int, *forms: TallyForm) -> list[Tall
     points = [edge.at(step / 16) for edge in edges for step in range(17)]
     for form, away in product(forms, _DISTANCES):
         for box in plan.around_disc(server, *form.size, away * form.font):
-            if plan.is_free(box) and not box.touches(plan.client_row):
+            if _is_free(plan, server, box) and not box.touches(plan.client_row):
                 covered = sum(starmap(box.grown(_LEAST_GAP, _LEAST_GAP).contains, points))
                 cost = covered + away + _position_cost(plan, server, box)
                 places.append(TallyPlace(cost, form, box, is_tight=True))
     return sorted(places)
+
+
+def _is_free(plan: RingLayout, server: int, box: Box) -> bool:
+    """Return whether a tally has room in a box, and its tail crosses no label on the way to its server."""
+    ends = box.at(0.5, 0.5), plan.center(server)
+    return plan.is_free(box) and not any(label.meets(*ends) for _, label in plan.server_labels)
 
 
 @lru_cache(maxsize=1024)
@@ -141,7 +147,7 @@ def _beside_disc(plan: RingLayout, server: int, away: float, *forms: TallyForm) 
     traffic, places = [*_traffic(plan, server, [*map(plan.center, others), *clients])], []
     for form in forms:
         for box in plan.around_disc(server, *form.size, away):
-            if not (_is_outside(plan, server, box, margin) and plan.is_free(box)):
+            if not (_is_outside(plan, server, box, margin) and _is_free(plan, server, box)):
                 continue
             gap = min((hypot(*box.distances(*plan.center(at))) for at in others), default=inf)
             if gap < plan.reach + away + min(away, font) or any(map(box.touches, crowns)):
