@@ -7,8 +7,13 @@ import pytest
 
 from raftviz.compat.archived_lessons import archived_text, editions_since
 from raftviz.core.sim.actions.clients import Request, with_own_client
+from raftviz.core.sim.decisions.decision import YES
+from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.library.catalog import read_file
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.tools.consequences.consequence import find_consequence
+from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.teaching.student_decisions.played_consequence import of_decision
 from tests.teaching.lessons.sample_lessons import start_lesson
 
 LESSONS = Path(__file__).parents[3] / "lessons"
@@ -72,3 +77,32 @@ def test_a_shipped_lesson_gives_a_new_passenger_the_next_client():
     moment = LessonRun(read_file(LESSONS / "course" / "04-split-votes.md")).session.moment
     # Ann has C1, and the lesson keeps C2 for Bob.
     assert with_own_client(Request("book Kim"), moment).client == 3
+
+
+SECOND_VOTE = """---
+title: Votes
+cluster: machine=seats no_op=off
+seed: 1
+start: |
+  whiteboard on
+  elect S1 with S2 S3 S4 S5
+  request "book Ann" to S1
+  copy S1 -> S2 S3 S4 S5
+  timeout S5
+  timeout S2
+  reach S2 -> S3 S1
+  reach S5 -> S4
+---
+"""
+
+
+def test_the_story_of_a_wrong_answer_does_not_book_through_another_passengers_client():
+    step = "# One\nVote.\n```{do}\nreach S5 -> S3\n```\n```{decide}\nmessage: RequestVote S5 -> S3\n```\n"
+    run = start_lesson(step, SECOND_VOTE)
+    home, decision = run.session, run.view.shown_decision
+    assert home.history.client_plan.reuses_clients
+    found = result_of(find_consequence(home.checker, home.cursor, decision, YES))
+    story = of_decision(home, home.cursor, decision, found).run
+    story.finish(-1)
+    clients = stage_state(story.moment, story.violations).clients
+    assert [client.name for client in clients if client.flaw == "sold twice"] == ["Bob", "Dan"]

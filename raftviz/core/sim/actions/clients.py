@@ -81,13 +81,15 @@ class Request(Action):
         world.apply_client_change(ActionPerformed(self), -1, asker, after, because)
 
 
-def with_own_client(act: Action, at: Moment | World) -> Action:
+def with_own_client(act: Action, at: Moment | World, *, is_aside: bool = False) -> Action:
     """If a booking names no client, give it the idle client of its passenger, or else the first unused one.
 
-    Regular bookings also get a client that belongs to no passenger.
+    Regular bookings also get a client that belongs to no passenger. A booking that ``is_aside`` gets its own even
+    if the lesson reuses clients, because none of the lesson's statements follows it.
     """
     history, plan = at.history, at.history.client_plan
-    if history.settings.options.machine != "seats" or history.is_recording or plan.reuses_clients:
+    is_reused = plan.reuses_clients and not is_aside
+    if history.settings.options.machine != "seats" or history.is_recording or is_reused:
         return act
     if not isinstance(act, Request | SetRequests) or act.client:
         return act

@@ -90,9 +90,9 @@ def missing_indexes(context: ActionContext, leader: int, follower: int) -> range
 
 
 def next_request(world: World, leader: int) -> acts.Action:
-    """Return a request with a new command. A new passenger gets a new client."""
+    """Return a request with a new command for a story. A new passenger gets a new client."""
     request = acts.Request(next_command(world, world.cluster.options.machine), leader)
-    return with_own_client(request, world)
+    return with_own_client(request, world, is_aside=True)
 
 
 def next_command(
