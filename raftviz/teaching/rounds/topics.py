@@ -115,7 +115,7 @@ _TOPICS = (
     ),
     Topic(
         "follower-commit", "When a follower commits",
-        RulePlace(_APPEND_ENTRIES, "commit_index_from", ("replicating-a-command",)),
+        RulePlace(_APPEND_ENTRIES, "commit_index_from", ("partitions",)),
         QuestionForm(
             "Committing on a follower",
             "Give the server's commitIndex after the request. If the request has no entries, the last new "

@@ -509,8 +509,9 @@ def prepare_questions(number: int) -> Generator[None, None, None]:
 
 
 def _lesson_of(topic: str) -> str:
-    """Return the lesson that explains the topic of a round."""
-    return TOPICS[topic].place.lessons[0]
+    """Return the lesson that a test names for the topic of a round."""
+    # The name is part of the test's edition, so it stays even though a later lesson now has this rule.
+    return TOPICS["leader-commit" if topic == "follower-commit" else topic].place.lessons[0]
 
 
 def _places(number: int) -> range:
