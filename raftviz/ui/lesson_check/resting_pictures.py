@@ -142,7 +142,7 @@ class WindowStudent:
             yield f"passage-{progress.passage + 1}"
 
     def _trying_rules(self, fix: Fix) -> Iterator[str]:
-        """Watch the end of each wrong rule's stories, and then let Raft's rule hold."""
+        """Watch the end of each wrong rule's stories, and then keep Raft's rule."""
         fixes = self._lessons.fixes
         for at, option in sorted(enumerate(fix.options), key=lambda rule: rule[1].is_rafts):
             if not fixes.fault:
@@ -155,6 +155,7 @@ class WindowStudent:
                 counter = f"attack-{number}" if option.is_rafts else "counterattack"
                 yield f"rule-{at + 1}-{counter if number else 'replay'}"
                 fixes.go_on()
+        yield "rule-kept"
 
     # Do tasks
 

@@ -8,6 +8,7 @@ from raftviz.ui.lesson_check.step_height import WINDOW
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stories.endings import EndingsView
 from raftviz.ui.teaching.lessons.column.step_operations import StepOperations
+from raftviz.ui.teaching.lessons.column.step_rules import StepRules
 from raftviz.ui.teaching.lessons.column.step_sliders import StepSliders
 from raftviz.ui.teaching.lessons.window.view import LessonView
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
@@ -31,11 +32,16 @@ def corner_of_main_button(window: MainWindow) -> tuple[int, int]:
 
 
 def sentences_outside_column(window: MainWindow):
-    """Yield what the window says around and on the stage. Panels, endings and keys belong to pictures."""
+    """Yield what the window says around and on the stage. Panels, endings and keys belong to pictures.
+
+    The lines of a ``{rules}`` are the picture of their step.
+    """
     for part in (window.caption_widget, window.statusBar()):
         if part.isVisible():
             yield f"the {type(part).__name__} is visible"
     own = *window.places.frames.values(), *window.stage.findChildren(EndingsView)
+    if window.lessons.rules_cover_stage:
+        own += (*window.findChildren(StepRules),)
     keys = [
         cover.key for kind in (StepSliders, StepOperations) for cover in window.findChildren(kind)
     ]

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from functools import cache, cached_property, lru_cache
-from itertools import combinations
+from itertools import combinations, permutations
 from math import hypot, inf
 from typing import NamedTuple
 
@@ -10,7 +10,11 @@ import attrs
 from PySide6.QtGui import QFont, QFontMetricsF
 
 from raftviz.core.explain.captions.caption import Caption
-from raftviz.core.explain.findings.receipts import receipts_at, with_torn_tickets
+from raftviz.core.explain.findings.receipts import (
+    receipts_at,
+    tickets_for_one_seat,
+    with_torn_tickets,
+)
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedClient, PickedServer
 from raftviz.core.session.significance import age_us
@@ -22,7 +26,7 @@ from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.stage.logs.glyphs import draw_look
 from raftviz.ui.stage.logs.grid import LogGrid
-from raftviz.ui.stage.logs.pieces import SUBJECT, Piece
+from raftviz.ui.stage.logs.pieces import SUBJECT, CapsuleLook, MachineLook, Piece
 from raftviz.ui.stage.model.state import StageState
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -113,6 +117,15 @@ class SeenPicture:
             if isinstance(piece.look, TileLook) and piece.look.is_struck
         )
 
+    def ticket(self, receipt) -> Appearance | None:
+        """Return how a receipt looks on the seat map, or None if it isn't there."""
+        tickets = (
+            drawn
+            for piece, drawn in self.in_logs
+            if isinstance(piece.look, CapsuleLook) and piece.look.meaning == receipt.text
+        )
+        return next(tickets, None)
+
     def is_outlined(self, box: Box) -> bool:
         outlines = (piece.box for piece in self.pieces if piece.look == SUBJECT)
         return any(outline.contains(*box.at(0.5, 0.5)) for outline in outlines)
@@ -124,7 +137,15 @@ def faults(seen: SeenPicture) -> Iterator[tuple[str, str]]:
         yield "no caption", ""
     if seen.caption.headline.is_violation and not seen.state.violations:
         yield "red", "the sentence"
-    for check in (_named_actors, _named_entries, _red_in_ring, _red_in_logs, text_faults):
+    for check in (
+        _named_actors,
+        _named_entries,
+        _red_in_ring,
+        _red_in_logs,
+        _seats_sold_twice,
+        _labels,
+        text_faults,
+    ):
         yield from check(seen)
 
 
@@ -145,9 +166,19 @@ def _named_actors(seen):
         is_marked |= bool(seen.ring.sides and seen.caption.subject.argument)
         would_hint = secrecy.hides_explanations or actor in secrecy.unmarked_servers
         if not is_drawn:
-            yield "not visible", str(picked)
+            if not _has_left_with_ticket(seen, actor):
+                yield "not visible", str(picked)
         elif not is_marked and not would_hint and seen.needs_outlines:
             yield "not marked", str(picked)
+
+
+def _has_left_with_ticket(seen, address):
+    """Return whether a passenger no longer waits, and her ticket is on the seat map, or hidden by a question."""
+    moment = seen.state.moment
+    own = [receipt for receipt in receipts_at(moment) if receipt.command.client == address]
+    if not (own and own[-1].passenger) or moment.state.clients[address].operation:
+        return False
+    return seen.ticket(own[-1]) is not None or not moment.secrecy.shows_receipts
 
 
 def _named_entries(seen):
@@ -178,13 +209,31 @@ def _named_entries(seen):
 
 
 def _harmed_clients(state):
-    """Return the clients whose receipts contradict each other. Of passengers, only those with a torn ticket."""
+    """Return the clients whose receipts contradict each other. A passenger's ticket is torn, or has a twin."""
     harm, waiting = state.harm, {client.id for client in state.clients if client.command}
     receipts = with_torn_tickets(receipts_at(state.moment), harm.lost)
     latest = {receipt.command.client: receipt for receipt in receipts if harm}
     decided = waiting | {receipt.command.client for receipt in harm.receipts}
     torn = [r for r in latest.values() if r.passenger and r.command.client not in decided]
-    return {r.command.client for r in (*harm.receipts, *torn) if r.is_broken}
+    broken = [r for r in (*harm.receipts, *torn) if r.is_broken]
+    twins = tickets_for_one_seat(receipts) if harm.receipts else ()
+    return {r.command.client for r in (*broken, *twins)}
+
+
+def _seats_sold_twice(seen):
+    """Yield the tickets for one seat that aren't red, and the passengers who wrongly read “sold twice”."""
+    tickets = [receipt for receipt in receipts_at(seen.state.moment) if receipt.passenger]
+    twins = [
+        ticket
+        for ticket, other in permutations(tickets, 2)
+        if ticket.result == other.result and ticket.passenger != other.passenger
+    ]
+    for ticket in twins if seen.state.harm else ():
+        if (drawn := seen.ticket(ticket)) and not drawn.is_red:
+            yield "harm not red", ticket.text
+    for client in (sign.client for sign in seen.ring.clients if sign.client.flaw == "sold twice"):
+        if not any(ticket.command.client == client.id for ticket in twins):
+            yield "not sold twice", client.words
 
 
 def _red_in_ring(seen):
@@ -201,6 +250,30 @@ def _red_in_ring(seen):
         yield "harm not red", f"client {client}"
 
 
+def _harmed_tiles(state):
+    """Return each copy of the entries in conflict. A broken rule alone marks only the server that broke it."""
+    harm, moment = state.harm, state.moment
+    logs = {host.id: shown_log(host) for host in moment.state.hosts.values()}
+    places = () if harm.servers else harm.tiles
+    entries = [entry for server, index in places for entry in logs[server].slice(index, index)]
+    if harm and "commits" in state.details:
+        committed = moment.committed.log
+        entries += [entry for index in committed.conflicts for entry in committed.entries_at(index)]
+    return harm.tiles | {
+        (server, entry.index)
+        for entry in entries
+        for server, log in logs.items()
+        if entry in log.slice(entry.index, entry.index)
+    }
+
+
+def _has_harmed_value(state, server):
+    """Return whether a server has applied one of the values that contradict each other."""
+    harm, hosts = state.harm, state.moment.state.hosts
+    own, *rivals = (hosts[it].server.replica.values.get(harm.key) for it in (server, *harm.values))
+    return own is not None and len(rivals) > 1 and own in rivals
+
+
 def _red_in_logs(seen):
     harm, red_tiles = seen.state.harm, set()
     rows = (
@@ -215,9 +288,24 @@ def _red_in_logs(seen):
         if piece.entry and server:
             red_tiles.add((server, piece.entry.index))
         elif not harm or server not in {None, *rows}:
-            yield "red", str(piece.look)
-    for place in sorted(red_tiles ^ harm.tiles):
+            is_machine = server and isinstance(piece.look, MachineLook)
+            if not (is_machine and _has_harmed_value(seen.state, server)):
+                yield "red", str(piece.look)
+    for place in sorted(red_tiles ^ _harmed_tiles(seen.state)):
         yield "red" if place in red_tiles else "harm not red", f"tile {place}"
+
+
+def _labels(seen):
+    """Yield the labels that their discs repeat, or that a tally covers."""
+    labels = dict(seen.state.moment.staging.labels)
+    for text, box in seen.ring.plan.server_labels:
+        if any(
+            text in sign.face.lines and labels.get(sign.id) == text for sign in seen.ring.servers
+        ):
+            yield "twice", f"“{text}”"
+        for sign in seen.ring.tallies:
+            if box.touches(sign.box) or (sign.tail and box.meets(sign.tail[:2], sign.tail[2:])):
+                yield "overlap", f"“{text}” and a tally"
 
 
 def _small_texts(seen):

@@ -49,17 +49,17 @@ def pictures_of_round(
     drawn, name = draw(topic, number), f"round-{number}"
     run = LessonRun(read_lesson(write(drawn), UNSTORED), solved=iter(()))
     home, start, decision = run.session, run.session.cursor, run.view.shown_decision
-    yield _at_rest(f"{name}-opening", home)
+    yield at_rest(f"{name}-opening", home)
     run.reveals.show_stop(run.questions.answer(decision.right))
-    yield _at_rest(f"{name}-right", home)
+    yield at_rest(f"{name}-right", home)
     found = result_of(find_consequence(home.checker, start, decision, tempting_answer(decision)))
     session = of_decision(home, start, decision, found).run
     for scene, given_caption in enumerate(session.phrases):
         session.finish(scene)
-        yield _at_rest(f"{name}-scene-{scene + 1}", session, given_caption)
+        yield at_rest(f"{name}-scene-{scene + 1}", session, given_caption)
 
 
-def _at_rest(name, session, given_caption="") -> SeenPicture:
+def at_rest(name, session, given_caption="") -> SeenPicture:
     caption = resting_caption(session, given_caption)
     frame = still_frame(session.moment, session.violations, caption.subject)
     table = logs_table(frame.state, frame.subject)

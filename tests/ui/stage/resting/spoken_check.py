@@ -23,7 +23,7 @@ _WORDS = {
 }
 
 
-def _hidden(moment) -> set[str]:
+def _hidden(moment, harm) -> set[str]:
     secrecy = moment.secrecy
     shown = {*secrecy.details}
     if "voted_for" in shown:
@@ -42,6 +42,8 @@ def _hidden(moment) -> set[str]:
         shown.add("indexes")
     if secrecy.viewpoint or not secrecy.hides_cards:
         shown.add("cards")
+    if harm.values and "values" not in secrecy.withheld_by_step:  # A part of a harm is drawn.
+        shown.add("values")
     if not secrecy.hides_clients:
         shown.add("clients")
     return _WORDS.keys() - shown
@@ -59,7 +61,7 @@ def spoken_faults(stage) -> Iterator[str]:
     for variant in moment.named_variants:
         spoken = spoken.replace(title_of(variant), "bug")
     lines = sorted({*spoken.splitlines()})
-    for detail in sorted(_hidden(moment)):
+    for detail in sorted(_hidden(moment, stage._state.harm)):
         pattern = re.compile(_WORDS[detail], re.IGNORECASE)
         yield from (f"hidden {detail}: {line}" for line in filter(pattern.search, lines))
     if summary.count(" is cut") != sum(link.kind == "cut" for link in picture.links):

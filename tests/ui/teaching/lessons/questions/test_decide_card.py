@@ -219,9 +219,9 @@ def test_the_endings_show_each_response_to_a_client(window):
 
 
 @pytest.mark.long
-def test_an_ending_marks_only_servers_that_it_names(window, tmp_path):
+def test_an_ending_marks_the_entry_in_conflict_on_every_server_that_has_it(window, tmp_path):
     endings = endings_of(window, str(archived_file(tmp_path, "replicating-a-command")), 7, 3)
-    assert endings.yours.table.harm.tiles == {(3, 3)}
+    assert endings.yours.table.harm.tiles == {(1, 3), (2, 3), (3, 3), (4, 3)}
 
 
 @pytest.mark.long

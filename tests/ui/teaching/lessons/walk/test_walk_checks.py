@@ -8,6 +8,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
+from raftviz.ui.teaching.lessons.column.step_rules import StepRules
 from tests.course import shipped_lessons
 from tests.ui.shell.lesson_layout import LONG, file_with, view_of
 from tests.ui.teaching.lessons.walk import walk_checks as checks
@@ -82,6 +83,14 @@ def test_a_caption_is_noticed(failed_checks):
     assert checks.OnlyTheColumnSpeaks in failed_checks(
         spoil=lambda window: window.below_stage.show()
     )
+
+
+@pytest.mark.long
+def test_lines_of_figure_2_over_a_step_without_them_are_noticed(failed_checks, monkeypatch):
+    body = "\n# Summary\n\nLook.\n\n```{rules}\nvote-once\n```\n" + LONG
+    assert failed_checks(body) == set()
+    monkeypatch.setattr(StepRules, "hide", lambda _: None)
+    assert checks.OnlyTheColumnSpeaks in failed_checks(body)
 
 
 @pytest.mark.long
