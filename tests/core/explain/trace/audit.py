@@ -42,7 +42,7 @@ MAY_SEND = {
     "ReadIndexResponse": "follower-read",
 }
 
-_OPERAND = r"((?:own last )?[\w.\[\]]+) (S?\d+)"
+_OPERAND = r"((?:own last |entry \d+'s )?[\w.\[\]]+) (S?\d+)"
 _COMPARISON = re.compile(f"{_OPERAND} ([<=>≠]) {_OPERAND}")
 _SIGNS = {"<": operator.lt, "=": operator.eq, ">": operator.gt, "≠": operator.ne}
 
@@ -106,12 +106,16 @@ def _false_checks(line, state, record):
     logs = record.before.server.log, record.after.server.log
 
     def recorded(name):
-        if index := re.fullmatch(r"log\[(\d+)\]\.term", name):
+        if index := re.fullmatch(r"entry (\d+)'s term", name):
             return {str(log.term_at(int(index[1]))) for log in logs}
         if name.startswith("own last"):
             return {str(getattr(logs[0], f"last_{name.split()[-1]}"))}
         return {state[name] if name in state else value_in(message, name)}
 
+    for index, term, age in re.findall(r"entry (\d+) is from term (\d+), (not|the)", line.check):
+        is_current = term == state["currentTerm"]
+        if term not in recorded(f"entry {index}'s term") or is_current != (age == "the"):
+            yield f"{line.rule} says {line.check}"
     for left, one, sign, right, other in _COMPARISON.findall(line.check):
         is_true = _SIGNS[sign](int(one.lstrip("S")), int(other.lstrip("S")))
         if not is_true or one not in recorded(left) or other not in recorded(right):
