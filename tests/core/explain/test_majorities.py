@@ -9,7 +9,7 @@ import pytest
 from raftviz.core.analysis.answers import answers_at, fate_at
 from raftviz.core.analysis.clusters import NoPositionError
 from raftviz.core.explain.captions.caption import caption_at, event_caption
-from raftviz.core.explain.majorities.elections import defeat_argument
+from raftviz.core.explain.majorities.elections import defeat_argument, holders_group
 from raftviz.core.explain.majorities.entries import safety_argument
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.session.selection import PickedEntry
@@ -355,3 +355,10 @@ def test_a_server_that_forgets_its_vote_stays_among_the_voters_of_the_leader():
     session = board("elect S1 with S2 S3; copy S1 -> S3", "5\nvariant vote_reset_in_term")
     caption = told(session, Secrecy(details=USUAL_DETAILS | {"majorities"}))
     assert groups(caption.subject.argument) == {"voted for S1": {1, 2, 3}}
+
+
+def test_another_command_with_the_same_index_and_term_is_no_copy():
+    two_leaders = "elect S1 with S2 S3; elect S5 with S3 S4; request x=A to S1; request x=B to S5"
+    moment = board(two_leaders, "5\nvariant many_votes").moment
+    log = moment.state.hosts[1].server.log
+    assert holders_group(moment, log[log.last_index]).servers == {1}

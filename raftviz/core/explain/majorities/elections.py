@@ -25,7 +25,7 @@ from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.proven_rules import quorums_at
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import reasons as why
-from raftviz.raft.log import Entry
+from raftviz.raft.log import Entry, Log
 from raftviz.raft.quorum import majority
 from raftviz.raft.sentences import say
 from raftviz.raft.server import Candidate, Leader, Server
@@ -37,10 +37,18 @@ def holders_group(moment: Moment, entry: Entry) -> ServerGroup:
     servers = frozenset(
         server
         for server, host in moment.state.hosts.items()
-        if shown_log(host).term_at(entry.index) == entry.term
+        if _has_entry(shown_log(host), entry)
         or (is_committed and entry.index < shown_log(host).snapshot_index)
     )
     return ServerGroup(servers, f"have {entries_words((entry,))}", entry.term, entry.index)
+
+
+def _has_entry(log: Log, entry: Entry) -> bool:
+    """Compare the commands too, because a bug can give one term two leaders."""
+    if log.term_at(entry.index) != entry.term:
+        return False
+    own = log[entry.index].command if entry.index > log.snapshot_index else None
+    return own is None or entry.command in (None, own)
 
 
 def refusal_argument(moment: Moment, milestone: Milestone | None) -> MajorityArgument | None:

@@ -47,9 +47,8 @@ def parse_decision(
     words += f"-{ids[words]}" if ids[words] > 1 else ""
     own_id, at = settings.get("id", (None, -1))
     is_guess = directive.is_yes(settings, "guess", "no")
-    if (
-        is_guess and own_id is None
-    ):  # The list of lessons finds guesses without parsing their messages.
+    # The list of lessons finds guesses without parsing their messages.
+    if is_guess and own_id is None:
         raise directive.error("a “{decide}” with “guess” needs a line such as “id: first-vote”")
     because = settings.get("because", ("", 0))[0]
     about = f" ({name})" if name else ""
