@@ -49,7 +49,7 @@ _SENTENCES = {
     properties.CORRECT_MATCH_INDEX: "The <leader> is wrong about which servers have {entry}.",
     properties.CORRECT_RESPONSES: "{server} confirmed a request that wasn't safely stored.",
     properties.CURRENT_READS: "{server} answered a read before it knew about all the <committed> entries.",
-    properties.WRITE_BEFORE_SENDING: "{server} sent a message before it had finished writing to disk.",
+    properties.WRITE_BEFORE_SENDING: "{server} sent a message without saving its changes first.",
     properties.OVERLAPPING_MAJORITIES: "{server} changed the membership in a way that lets two separate "
     "groups each form a <majority>.",
 }

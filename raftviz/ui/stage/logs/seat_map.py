@@ -59,7 +59,7 @@ def promise_pieces(grid: LogGrid, promises: Promises) -> Iterator[Piece]:
 
 
 def _seat_map(line: Box, tickets: Sequence[Promise], size: int) -> Iterator[Piece]:
-    """Yield the plane and its seats. The empty seats give way first, then the label, then old tickets."""
+    """Yield the plane and its seats. Spare seats give way first, then the label, the next seat and old tickets."""
     is_low, ends = line.h < _TWO_LINES * size, round((_NOSE + _TAIL) * size)
     sold = [_ticket(it, size, is_low=is_low) for it in tickets]
     if not is_low:
@@ -68,14 +68,15 @@ def _seat_map(line: Box, tickets: Sequence[Promise], size: int) -> Iterator[Piec
         SEAT_MAP_LABEL if line.h >= _TICKET * size else (" ".join(SEAT_MAP_LABEL),)
     )
     words = round(max(text_width(text, size) for text in label)) + size
-    if ends + _width(sold[-_LEAST_SEATS:]) + words > line.w:
+    seats = _with_empty_seats(tickets, sold, size, is_low=is_low)
+    if ends + _width([*sold[-_LEAST_SEATS:], seats[-1]]) + words > line.w:
         label, words = SEAT_MAP_LABEL[:1], round(text_width(SEAT_MAP_LABEL[0], size)) + size
     if (
         ends + _width([it for it in sold if it.look.kind == "harm"][-_LEAST_SEATS:]) + words
         > line.w
     ):
         label, words = (), 0
-    seats, free = _with_empty_seats(tickets, sold, size, is_low=is_low), line.w - ends - words
+    free = line.w - ends - words
     while seats and seats[-1].id is None and _width(seats) > free:
         seats.pop()
     if _width(seats) > free:

@@ -48,8 +48,9 @@ def test_a_ticket_names_its_seat_and_its_passenger():
     assert promises(after(SOLD)) == [("receipt", "seat 1", "Ann")]
 
 
-def test_the_next_seat_is_shown_so_the_plane_does_not_look_sold_out():
-    seats = drawn(after(sales(4)), room=LogsRoom(900, 500))
+@pytest.mark.parametrize("width", [480, 900])
+def test_the_next_seat_is_shown_so_the_plane_does_not_look_sold_out(width):
+    seats = drawn(after(sales(4)), room=LogsRoom(width, 500))
     assert (seats[-1].look.kind, seats[-1].look.lines) == ("seat", ("5",))
 
 

@@ -186,8 +186,14 @@ def test_the_lesson_names_the_rule_only_after_it_has_held(student):
     assert student.place.buttons.on.isEnabled()
 
 
+def test_the_failed_attacks_leave_their_room_to_the_conclusion(student):
+    student.keep_rafts_rule()
+    assert not any(row.isVisible() for row in student.card(HeldCard).rows)
+
+
 def test_a_failed_attack_can_be_watched_again_by_itself(student):
     student.keep_rafts_rule()
+    student.press(student.card(HeldCard).attacks_link)
     row = student.card(HeldCard).rows[1]
     sentence = row.sentence.text()
     student.press(row.findChild(QAbstractButton))
@@ -266,9 +272,46 @@ def test_closing_the_lesson_uncovers_its_cluster(student):
     assert student.person.session is session
 
 
-def test_a_replay_rests_on_a_rejection_that_the_leader_then_repairs(shared_window):
+UNCHECKED = """
+# Attack
+
+S4 has an entry that the leader doesn't.
+
+```{do}
+elect S4 with S1 S2 S3
+request x=1 to S4
+elect S1 with S2 S3
+request x=2 to S1
+copy S1 -> S2 S3
+elect S2 with S1 S3
+request x=3 to S2
+variant-on pipeline_unchecked
+```
+
+```{until} Keep that entry.
+S4.last_log_index == 2 and term_at(S4, 1) == 1
+```
+
+```{solution}
+copy S2 -> S4
+```
+
+# Fix it
+
+Choose.
+
+```{fix} When should a follower accept?
+failed: The logs match.
+recovery: no
+- [ ] Always `rule: pipeline_unchecked` `because: The logs differ.`
+- [x] If the previous entry matches
+```
+"""
+
+
+def test_a_replay_rests_on_a_rejection_that_the_leader_then_repairs(shared_window, tmp_path):
     person = shared_window.open(Session.of_settings(Settings()))
-    lessons = Fixer(person, "repairing-a-follower").lessons
+    lessons = Fixer(person, lesson_file(tmp_path, UNCHECKED, HEAD)).lessons
     lessons.steps.go(next(at for at, step in enumerate(lessons.run.lesson.steps) if step.fix))
     lessons.fixes.choose(lessons.fixes.trials.rafts)
     player = lessons.fixes.player

@@ -14,7 +14,7 @@ from raftviz.ui.base.widgets.answer_forms import choice_button
 from raftviz.ui.base.widgets.buttons import WrappingButton, link_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import PROSE_SCALE, READING_SCALE, TASK_SCALE, text_label
-from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.teaching.lessons.cards.boxes import QuestionCard, StepCard, sentence_label
 from raftviz.ui.teaching.lessons.cards.outcome_card import OutcomeCard
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -23,6 +23,7 @@ from raftviz.ui.teaching.lessons.control.fix_stories import (
     ATTACKS_RUNNING,
     BACK_TO_LIST,
     OWN_ATTACK,
+    SHOW_ATTACKS,
     SKIP_ATTACKS,
     SOLUTIONS_ATTACK,
     TRY_OTHERS,
@@ -157,7 +158,7 @@ class QuickAttacksCard(StepCard):
 
 
 class HeldCard(StepCard):
-    """Lists the attacks that have failed, and offers the other rules. The lesson's text below it names the rule."""
+    """Offers the failed attacks and the other rules. Both are folded, so the lesson's conclusion stays in view."""
 
     def __init__(
         self, trials: FixTrials, run: LessonRun, lessons: LessonController, theme: Theme
@@ -171,10 +172,13 @@ class HeldCard(StepCard):
             "",
             *_rule_labels(trials.fix.rafts_option, lessons, theme, has_held=True),
             text_label(ATTACKS_FAILED, tone="good", scale=TASK_SCALE, bold=True),
-            *self.rows,
         )
         self.remove_box()
         self.rules = FixCard(trials, run, lessons, theme)
         self.link = _link(TRY_OTHERS, lambda: self.rules.setVisible(self.rules.isHidden()))
-        self.add(FlowRow(self.link), self.rules)
+        attacks = QWidget()
+        column_layout(attacks, *self.rows, margins=0)
+        self.attacks_link = _link(SHOW_ATTACKS, lambda: attacks.setVisible(attacks.isHidden()))
+        self.add(FlowRow(self.attacks_link, self.link), attacks, self.rules)
+        attacks.setVisible(lessons.fixes.is_repeat)
         self.rules.setVisible(lessons.fixes.is_exploring)

@@ -189,4 +189,4 @@ class FixController(QObject):
         if self._controller.session is self._resting:
             self._controller.leave_aside()
         self.trials, self._resting, self.fault = None, None, ""
-        self._stories, self.is_exploring = [], False
+        self._stories, self.is_exploring, self.is_repeat = [], False, False

@@ -21,7 +21,8 @@ SOLUTIONS_ATTACK = "You have no attack of your own here, so we'll use the lesson
 LET_RAFTVIZ_ATTACK, WATCH_AGAIN, BACK_TO_LIST = "Let raftviz attack", "Watch", "Back to the list"
 TRY_ANOTHER, KEEP_RULE = "Try another rule", "Keep this rule"
 SKIP_ATTACKS, TRY_OTHERS = "Skip raftviz's attacks", "Try the other rules"
-ATTACKS_RUNNING, ATTACKS_FAILED = "raftviz attacks your rule:", "Every attack fails:"
+ATTACKS_RUNNING, ATTACKS_FAILED = "raftviz attacks your rule:", "Every attack fails."
+SHOW_ATTACKS = "Show the attacks"
 
 QUICK_ATTACK_MS, RESULT_MS = 2000, 1200
 """When raftviz's attacks on Raft's rule play in a row: the time for each one's moves, and for its last picture."""
