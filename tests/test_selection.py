@@ -45,7 +45,13 @@ def test_each_change_runs_the_tests_of_raft_and_of_earlier_releases(
     clone: Path, pattern: str
 ) -> None:
     # These replay every lesson, which takes minutes. Each change runs only a part of their tests.
-    sampled = ("stored_editions", "test_reworded_work", "test_stored_links", "test_stored_progress")
+    sampled = (
+        "stored_editions",
+        "test_rebuilt_lessons",
+        "test_reworded_work",
+        "test_stored_links",
+        "test_stored_progress",
+    )
     files = [file for file in (clone / "tests").glob(pattern) if file.stem not in sampled]
     assert files
     assert [file for file in files if b"mark.long" in file.read_bytes()] == []

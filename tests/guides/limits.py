@@ -143,6 +143,7 @@ LIMITS = {
 """The limits in each table of the guides, with the constant in the code and the unit of the value."""
 
 NOT_FOR_USERS = {
+    "teaching.lessons.running.taught_lines._MOST_LINES",
     "core.recordings.reasons._MOST_KEPT",
     "core.recordings.schema.MAX_BRANCHES",
     "core.recordings.schema.MAX_LINE",

@@ -84,7 +84,7 @@ def test_a_story_tells_why_a_winner_does_not_end_the_time_without_a_leader():
         "members S2 S3 S5 to S2; copy S2 -> S5; elect S5 with S1; reach S5 -> S2 but hold response"
     )
     _, found = consequence(script.replace("; ", "\n"), 0, voter=5, head=head, name="lead")
-    assert "no leader" in found.yours.ending
+    assert "only has a leader after" in found.yours.ending
     assert re.search(r"S4 wins term 6 [^.]* and steps down\. S2 wins", found.yours.texts[-1])
 
 

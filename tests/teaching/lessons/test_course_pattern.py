@@ -54,7 +54,7 @@ def test_the_summaries_show_each_identifier_of_the_figure():
     [
         "Restart your election timer on every AppendEntries from the current leader",
         "set `votedFor` to yourself, and restart your election timer",
-        "set `votedFor` = `candidateId` and restart your election timer",
+        "(`candidateId`) and restart your election timer",
         "A new term clears it",
         "If an AppendEntries arrives from the leader of `currentTerm`, become a follower",
     ],

@@ -10,6 +10,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.exams.exam import ExamChoices, draw_exam
 from raftviz.teaching.lessons.library.catalog import classes_folder, lessons_in, read_file
 from raftviz.teaching.lessons.model.blocks import Prose
+from raftviz.teaching.lessons.model.paper_text import rules_on_paper
 from raftviz.teaching.lessons.model.pointing import lettered_choices
 from raftviz.teaching.rounds.other_answer import other_answer
 from raftviz.teaching.rounds.topics import FURTHER_BOXES, TOPICS
@@ -221,7 +222,8 @@ def test_the_first_twelve_lessons_introduce_the_names_in_exams(names_in_exams):
     steps = [step for path in [*lessons_in(lesson_path())][:12] for step in read_file(path).steps]
     texts = [block.text for step in steps for block in step.all(Prose)]
     texts += [question.because for step in steps for question in step.predictions]
-    assert names_in_exams <= {*re.findall(r"\*(\w+)\*", " ".join(texts))}
+    texts += [lines.text for step in steps for lines in rules_on_paper(step)]
+    assert names_in_exams <= {*re.findall(r"[*`](\w+)[*`]", " ".join(texts))}
 
 
 @pytest.mark.parametrize(

@@ -57,4 +57,4 @@ def test_a_command_in_a_snapshot_is_not_called_gone() -> None:
     actions = """partition S1 S2\ntimeout S1\nrun 100ms\nrequest x=1 to S1\nrun 100ms\ncompact S1
 timeout S3\nrun 50ms\npartition S2 S3\ntimeout S3\nrun 5ms"""
     _, found = consequence(actions, YES)
-    assert "S1 executed x=1, but" in found.yours.ending
+    assert "S1 applied x=1, but" in found.yours.ending

@@ -86,7 +86,7 @@ DECIDE = question(
     "within: 1 s",
     CAUSE,
     *COMMON,
-)
+) + question("decide Do you?", ["message: RequestVote S1 -> S2", "id: mine"], "guess: yes")
 SLIDERS = block("sliders", "cluster 3 seed=1", "slider pipeline 1..2", "show 0..10ms")
 UNTIL, RESULT = block("until Crash S1.", "crashed(S1)"), block("attempt No.", "crashed(S2)")
 MOVES = "- crash S1 `because: It may.`", "- crash S2", "- crash S3"
@@ -123,7 +123,7 @@ IN_LESSONS = {
     "fix": [
         UNTIL
         + "# Fix it\n\n"
-        + block("fix Which?", "attack: a-step", "failed: It holds.", *FIX_RULES)
+        + block("fix Which?", "attack: a-step", "failed: It holds.", "recovery: no", *FIX_RULES)
     ],
     "decide": DECIDE,
     "point": POINT,

@@ -167,7 +167,8 @@ class TestLessonThatWasContinuedInALaterRelease:
     @pytest.fixture
     def seen(self) -> list[str]:
         former = {*map(self.LESSON.step_index, archived_steps("eleventh")["why-agree"])}
-        return [step for at, step in enumerate(self.LESSON.steps) if at in former]
+        stored = archived_steps("fifteenth")["why-agree"]
+        return [step for step in stored if self.LESSON.step_index(step) in former]
 
     def test_it_is_finished(self, path: Path, seen: list[str]) -> None:
         assert is_finished(earlier_store(path, {"why-agree": seen}, 13), self.LESSON)

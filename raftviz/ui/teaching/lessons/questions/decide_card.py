@@ -120,8 +120,9 @@ class DecidedCard(QuestionCard):
         self.is_finished, explains = True, not lessons.side_trips.is_away
         note = _picture_note(answer, run, lessons) if explains else ""
         because = question.own_because
+        has_reason = not (because and answer.is_right)
         verdict = VerdictCard(
-            decision, int(answer.value), explains=explains, note=note, has_reason=not because
+            decision, int(answer.value), explains=explains, note=note, has_reason=has_reason
         )
         self.verdict = verdict.title
         self.add(verdict)

@@ -46,10 +46,14 @@ def answers(person: Person) -> list[float]:
 
 
 def answer_twice(person: Person, answer: float) -> None:
-    """Give a wrong answer, and again after its story."""
-    for _ in range(2):
+    """Give a wrong answer, and again after its story. An incomplete one is still marked then."""
+    give_answer(person.window, answer)
+    person.window.lessons.side_trips.close()
+    if (form := open_form(person.window)).value == answer:
+        form.confirm.click()
+    else:
         give_answer(person.window, answer)
-        person.window.lessons.side_trips.close()
+    person.window.lessons.side_trips.close()
 
 
 def press(*keys: Qt.Key) -> None:
