@@ -49,9 +49,12 @@ class Exercise:
     - ``rule``: the name of the rule in ``Rules``.
     - ``title``: the question that the rule answers.
     - ``section``: the section of the paper that describes the rule.
-    - ``task``: what the function must return, and what its parameters mean.
-    - ``examples``: calls of the function. All correct solutions have the same results for them, and at least
-      one of them shows a case that is easy to get wrong.
+    - ``task``: what the function decides, and what its parameters mean. It doesn't give the answer.
+    - ``hint``: the answer in words. Students only see it after a failure.
+    - ``lines``: the ids of its lines of Figure 2 in ``core/reference/rulebook``, the main one first.
+    - ``sample``: a call that shows the types without giving the answer away. Students see it from the start.
+    - ``examples``: the calls that grade the function. All correct solutions have the same results for them,
+      and at least one is easy to get wrong. Never change them, because assignments are graded by them.
     - ``preparation``: statements that define variables for the examples.
     """
 
@@ -59,72 +62,124 @@ class Exercise:
     title: str
     section: str
     task: str
-    examples: tuple[str, ...]
+    hint: str = ""
+    lines: tuple[str, ...] = ()
+    sample: str = ""
+    examples: tuple[str, ...] = ()
     preparation: str = ""
 
 
 _ALL = (
     Exercise(
+        "accepts_leader",
+        "Does a server accept this leader?",
+        "§5.1",
+        task="Return whether a server accepts an AppendEntries request from a leader.\n\n"
+        "current_term is this server's term, and leader_term is the term in the request.",
+        hint="A lower term means the leader is stale, so reject it. The current leader has the same "
+        "term as you, and a newer one has a higher term. Accept both.",
+        lines=("refuse-old-leader",),
+        sample="accepts_leader(3, 3)",
+        examples=("accepts_leader(3, 3)", "accepts_leader(3, 4)", "accepts_leader(3, 2)"),
+    ),
+    Exercise(
         "may_vote",
         "Can this server vote for the candidate?",
         "§5.2",
-        "Return whether this server can vote for a candidate.\n\ncandidate_id is the candidate asking for the "
-        "vote. voted_for is who this server already voted for in the current term, or 0 if it hasn't voted "
-        "yet. If the same candidate asks twice, it should get the same answer both times. You don't need to "
-        "compare terms or logs here, since other rules do that.",
-        ("may_vote(0, 2)", "may_vote(1, 2)", "may_vote(2, 2)"),
+        task="Return whether this server is free to vote for a candidate.\n\n"
+        "voted_for is who it has voted for in this term, or 0 for nobody. candidate_id is who's "
+        "asking, and the same request can arrive twice. Other rules compare the terms and logs.",
+        hint="A server has one vote per term. Say yes if it hasn't voted yet, or if it has already "
+        "voted for this same candidate, whose first response may have been lost.",
+        lines=("vote-once",),
+        sample="may_vote(0, 2)",
+        examples=("may_vote(0, 2)", "may_vote(1, 2)", "may_vote(2, 2)"),
     ),
     Exercise(
         "vote_in_term",
         "What happens to the vote in a new term?",
         "§5.1, Figure 2",
-        "Return who this server has voted for in new_term, or 0 if it hasn't voted.\n\nvoted_for is who it "
-        "voted for in current_term, or 0. Usually new_term is higher than current_term. But the two are equal "
-        "when a candidate goes back to being a follower in the same term.",
-        ("vote_in_term(3, 4, 5)", "vote_in_term(3, 4, 4)"),
-    ),
-    Exercise(
-        "log_is_up_to_date",
-        "Is the candidate's log up-to-date?",
-        "§5.4.1",
-        "Return whether the candidate's log is at least as up-to-date as this server's.\n\nlog is this "
-        "server's log. last_log_index and last_log_term are the index and term of the candidate's last entry.",
-        (
-            "log_is_up_to_date(Log.of_terms(1, 1), 2, 1)",
-            "log_is_up_to_date(Log.of_terms(1, 1), 1, 1)",
-            "log_is_up_to_date(Log.of_terms(1, 2), 3, 1)",
-            "log_is_up_to_date(Log.of_terms(1, 1, 1), 2, 2)",
-        ),
+        task="Return who this server has voted for once it's a follower in new_term, or 0 for "
+        "nobody.\n\n"
+        "voted_for is its vote in current_term, or 0. new_term is either higher than current_term "
+        "or the same, as when a candidate loses an election.",
+        hint="A vote belongs to its term. In a higher term, the server hasn't voted yet. If the term "
+        "stays the same, so does the vote, or the server could vote twice.",
+        lines=("voted-for",),
+        sample="vote_in_term(0, 4, 5)",
+        examples=("vote_in_term(3, 4, 5)", "vote_in_term(3, 4, 4)"),
     ),
     Exercise(
         "quorum",
         "Are these servers a majority?",
         "§5.2",
-        "Return whether the servers in voters make up a majority of the cluster.\n\nFor example, voters could "
-        "be the servers that voted for a candidate. configuration.voters lists every server in the cluster.",
-        (
+        task="Return whether these servers are enough to elect a leader.\n\n"
+        "voters holds the servers that voted yes, including the candidate. configuration.voters "
+        "lists every server in the cluster, which can have any size.",
+        hint="It takes more than half of all the servers. Exactly half isn't enough, because the other "
+        "half could elect a second leader.",
+        lines=("win",),
+        sample="quorum({1, 2, 3}, Configuration((1, 2, 3)))",
+        examples=(
             "quorum({1, 2}, Configuration((1, 2, 3)))",
             "quorum({1, 2}, Configuration((1, 2, 3, 4)))",
             "quorum({1, 2}, Configuration((1, 2, 3, 4, 5)))",
         ),
     ),
     Exercise(
-        "accepts_leader",
-        "Does a server accept this leader?",
-        "§5.1",
-        "Return whether a server accepts a message from a leader. It should reject messages from stale "
-        "leaders.\n\ncurrent_term is the receiving server's term, and leader_term is the term of the leader "
-        "that sent the message.",
-        ("accepts_leader(3, 3)", "accepts_leader(3, 4)", "accepts_leader(3, 2)"),
+        "replicated_index",
+        "Which entries does a majority have?",
+        "§5.3",
+        task="Return the highest index that the leader knows is stored on a majority.\n\n"
+        "leader.match_index is a dictionary from each server, including the leader, to the last "
+        "index it's known to have. configuration.voters lists every server in the cluster, which "
+        "can have any size.",
+        hint="Sort the match indexes from highest to lowest, and count off more than half of the "
+        "servers. The index where you stop is on all of them. With four servers, that's the third "
+        "one.",
+        lines=("commit",),
+        sample="replicated_index(Leader(next_index={}, match_index={1: 5}, flow={}), Configuration((1,)))",
+        examples=(
+            "replicated_index(leader, Configuration((1, 2, 3)))",
+            "replicated_index(leader_of_4, Configuration((1, 2, 3, 4)))",
+        ),
+        preparation="leader = Leader(next_index={}, match_index={1: 5, 2: 3, 3: 2}, flow={})\n"
+        "leader_of_4 = Leader(next_index={}, match_index={1: 5, 2: 5, 3: 2, 4: 2}, flow={})",
+    ),
+    Exercise(
+        "commit_index_from",
+        "What does a follower commit?",
+        "§5.3, Figure 2",
+        task="Return a follower's commit index after it accepts an AppendEntries request, which may "
+        "have arrived late.\n\n"
+        "commit_index is its commit index so far, and log already has the new entries. "
+        "request.leader_commit is the leader's commit index. request.last_new_index is the index "
+        "of the request's last entry, or in a heartbeat, of the entry that the follower checked.",
+        hint="Follow leader_commit, but only as far as last_new_index, because your later entries may "
+        "differ from the leader's. Never go below commit_index, even if the request is old.",
+        lines=("follower-commits",),
+        sample="commit_index_from(AppendEntriesRequest(term=1, leader_id=2, prev_log_index=2, "
+        "prev_log_term=1, entries=(), leader_commit=2), Log.of_terms(1, 1), 1)",
+        examples=(
+            "commit_index_from(request, Log.of_terms(1, 1, 1), 1)",
+            "commit_index_from(request, Log.of_terms(1, 1, 1), 3)",
+        ),
+        preparation="request = AppendEntriesRequest(\n"
+        "    term=1, leader_id=2, prev_log_index=2, prev_log_term=1, entries=(), leader_commit=5\n"
+        ")",
     ),
     Exercise(
         "entries_match",
         "Do the new entries fit the follower's log?",
         "§5.3",
-        "Return whether a follower's log matches the leader's up to the point where the new entries start.\n\n"
-        "log is the follower's log. prev_log_index and prev_log_term are the index and term of the leader's "
-        "entry just before the new ones. If the new entries start at index 1, both are 0.",
-        (
+        task="Return whether a follower's log passes the check in an AppendEntries request.\n\n"
+        "log is the follower's log. prev_log_index and prev_log_term describe the leader's entry "
+        "just before the new ones. If the new ones start at index 1, both are 0.",
+        hint="The follower needs an entry at prev_log_index, and its term has to be prev_log_term. It "
+        "doesn't have to be the last entry. Index 0 always matches.",
+        lines=("entries-match",),
+        sample="entries_match(Log.of_terms(1, 1), 2, 1)",
+        examples=(
             "entries_match(Log.of_terms(1, 1), 2, 1)",
             "entries_match(Log.of_terms(1, 1), 1, 1)",
             "entries_match(Log.of_terms(1, 1), 2, 2)",
@@ -133,84 +188,79 @@ _ALL = (
         ),
     ),
     Exercise(
+        "back_off",
+        "How does the leader repair a follower's log?",
+        "§5.3",
+        task="Return the index a leader retries from after a follower rejects its entries. The response "
+        "may have arrived late.\n\n"
+        "log is the leader's log, and match_index is the last index the follower is known to have. "
+        "To save round trips, the follower sends response.conflict_index. If its log is too short, "
+        "that's the index just past its end. Otherwise, it's its first entry from "
+        "response.conflict_term, the term that didn't match.",
+        hint="Retry from conflict_index, but never from match_index or below. The follower already has "
+        "those entries, so a rejection that points there is an old one.",
+        lines=("back-off",),
+        sample="back_off(Log.of_terms(1, 1), 0, AppendEntriesResponse(term=1, success=False, "
+        "conflict_index=1))",
+        examples=(
+            "back_off(Log.of_terms(1, 1, 4, 4), 1, response)",
+            "back_off(Log.of_terms(1, 1, 4, 4), 3, response)",
+        ),
+        preparation="response = AppendEntriesResponse(\n"
+        "    term=4, success=False, conflict_index=2, conflict_term=2\n"
+        ")",
+    ),
+    Exercise(
         "merge_entries",
         "How does a follower store new entries?",
         "§5.3",
-        "Return the follower's log after it stores the new entries.\n\nlog is the log so far, and entries "
-        "holds at least one entry. The first new entry either goes at the end of the log or has the index of "
-        "an existing entry, so there's never a gap.\n\nIf an existing entry conflicts with a new one (same "
-        "index but different terms), delete it and everything after it. Then append any new entries that "
-        "aren't already in the log. Requests can arrive late or twice, so if nothing conflicts, keep any "
-        "entries that come after the new ones.",
-        (
+        task="Return a follower's log after it accepts an AppendEntries request, which may have arrived "
+        "late or twice.\n\n"
+        "log is its log so far. entries holds one or more of the leader's entries, in order. They "
+        "may overlap the log, but they never leave a gap after it.",
+        hint="If one of your entries has the same index as a new one but a different term, delete it "
+        "and everything after it. Then append the entries you're missing. If nothing conflicts, "
+        "delete nothing.",
+        lines=("replace-entries", "store-entries"),
+        sample="merge_entries(Log.of_terms(1), (Entry(index=2, term=2),))",
+        examples=(
             "merge_entries(Log.of_terms(1), (Entry(index=2, term=2),))",
             "merge_entries(Log.of_terms(1, 1, 1), (Entry(index=2, term=2),))",
             "merge_entries(Log.of_terms(1, 1, 1), (Entry(index=2, term=1),))",
         ),
     ),
     Exercise(
-        "commit_index_from",
-        "What does a follower commit?",
-        "§5.3, Figure 2",
-        "Return the follower's new commit index after an AppendEntries request.\n\nlog is the follower's log, "
-        "with the request's entries already stored. commit_index is the follower's commit index so far, and "
-        "request.leader_commit is the leader's.\n\nrequest.last_new_index is the index of the last entry in "
-        "the request, or prev_log_index if the request has no entries. The follower's log matches the "
-        "leader's up to that index, but later entries may differ. Requests can arrive late, and the commit "
-        "index must never go down.\n\nThe other attributes of request are the AppendEntries arguments from "
-        "Figure 2.",
-        (
-            "commit_index_from(request, Log.of_terms(1, 1, 1), 1)",
-            "commit_index_from(request, Log.of_terms(1, 1, 1), 3)",
+        "log_is_up_to_date",
+        "Is the candidate's log up-to-date?",
+        "§5.4.1",
+        task="Return whether a candidate's log is good enough to get this server's vote.\n\n"
+        "log is this server's log. last_log_index and last_log_term describe the candidate's last "
+        "entry.",
+        hint="Compare the last terms first, and the higher one wins. Only if they're equal does the "
+        "length matter. Then the candidate's log has to be at least as long as yours.",
+        lines=("up-to-date",),
+        sample="log_is_up_to_date(Log.of_terms(1), 2, 2)",
+        examples=(
+            "log_is_up_to_date(Log.of_terms(1, 1), 2, 1)",
+            "log_is_up_to_date(Log.of_terms(1, 1), 1, 1)",
+            "log_is_up_to_date(Log.of_terms(1, 2), 3, 1)",
+            "log_is_up_to_date(Log.of_terms(1, 1, 1), 2, 2)",
         ),
-        "request = AppendEntriesRequest(\n"
-        "    term=1, leader_id=2, prev_log_index=2, prev_log_term=1, entries=(), leader_commit=5\n"
-        ")",
-    ),
-    Exercise(
-        "back_off",
-        "How does the leader repair a follower's log?",
-        "§5.3",
-        "Return the index of the first entry the leader should send after a follower rejects its entries.\n\n"
-        "The follower rejected them because the two logs don't match before those entries, so the leader has "
-        "to start from an earlier one. log is the leader's log.\n\nmatch_index is the index of the last entry "
-        "the leader knows the follower has. Your result must be higher than that, even if the response "
-        "arrives late.\n\nresponse.conflict_index tells the leader where to retry. It's an optional "
-        "optimization that isn't in Figure 2. If the follower's log is too short, it's the index just past "
-        "the follower's last entry. Otherwise, response.conflict_term is the term of the entry that didn't "
-        "match, and conflict_index points to the follower's first entry from that term.",
-        (
-            "back_off(Log.of_terms(1, 1, 4, 4), 1, response)",
-            "back_off(Log.of_terms(1, 1, 4, 4), 3, response)",
-        ),
-        "response = AppendEntriesResponse(\n"
-        "    term=4, success=False, conflict_index=2, conflict_term=2\n"
-        ")",
-    ),
-    Exercise(
-        "replicated_index",
-        "Which entries does a majority have?",
-        "§5.3",
-        "Return the index of the last entry that's stored on a majority of the servers.\n\nleader.match_index "
-        "is a dictionary. It maps each server, including the leader, to the index of the last entry that "
-        "server is known to have. configuration.voters lists every server in the cluster. You won't need the "
-        "other attributes of leader.",
-        (
-            "replicated_index(leader, Configuration((1, 2, 3)))",
-            "replicated_index(leader_of_4, Configuration((1, 2, 3, 4)))",
-        ),
-        "leader = Leader(next_index={}, match_index={1: 5, 2: 3, 3: 2}, flow={})\n"
-        "leader_of_4 = Leader(next_index={}, match_index={1: 5, 2: 5, 3: 2, 4: 2}, flow={})",
     ),
     Exercise(
         "leader_commit_index",
         "What does the leader commit?",
         "§5.4.2, Figure 8",
-        "Return the leader's new commit index.\n\nlog is the leader's log. replicated is the index of the "
-        "last entry known to be stored on a majority. current_term is the leader's term, and commit_index is "
-        "its commit index so far. A new leader doesn't know yet which entries the other servers have, so "
-        "replicated can be lower than commit_index.",
-        (
+        task="Return the leader's new commit index.\n\n"
+        "log is its log, current_term is its term, and commit_index is its commit index so far. "
+        "replicated is the highest index it knows is stored on a majority. Right after an "
+        "election, that can be as low as 0.",
+        hint="Move up to replicated only if the entry there is from current_term, because a later "
+        "leader could still overwrite an older one. Otherwise, keep commit_index. It never goes "
+        "down.",
+        lines=("own-term-only", "commit"),
+        sample="leader_commit_index(Log.of_terms(1, 1), 2, 1, 0)",
+        examples=(
             "leader_commit_index(Log.of_terms(1, 2), 2, 2, 0)",
             "leader_commit_index(Log.of_terms(1, 2), 2, 3, 0)",
             "leader_commit_index(Log.of_terms(1, 2), 0, 3, 1)",
@@ -220,12 +270,15 @@ _ALL = (
         "must_persist",
         "What must be on disk before a server replies?",
         "Figure 2",
-        "Return whether a server must write its state to disk before it acknowledges the changes to other "
-        "servers.\n\nbefore and after are the server's state before and after an event, such as receiving a "
-        "message. Their attributes include current_term, voted_for, log, and commit_index.\n\nAfter a crash, "
-        "a server remembers only what's on its disk. It doesn't need to save its commit index because the "
-        "next leader will send it again.",
-        (
+        task="Return whether a server has to write to its disk before it responds.\n\n"
+        "before and after are its state before and after it handles an event, such as a message. "
+        "Their attributes include current_term, voted_for, log, commit_index, and last_applied. "
+        "Writing is slow, but a crash erases everything that isn't on disk.",
+        hint="Write whenever current_term, voted_for, or log has changed. A log can change without "
+        "getting longer. The server can rebuild everything else after a crash.",
+        lines=("persist-first",),
+        sample="must_persist(Server(id=1), Server(id=1))",
+        examples=(
             "must_persist(Server(id=1, current_term=3), Server(id=1, current_term=4))",
             "must_persist(Server(id=1, voted_for=0), Server(id=1, voted_for=2))",
             "must_persist(Server(id=1, log=Log()), Server(id=1, log=Log.of_terms(3)))",
@@ -234,7 +287,7 @@ _ALL = (
 )
 
 EXERCISES: Mapping[str, Exercise] = {exercise.rule: exercise for exercise in _ALL}
-"""All exercises by the name of their rule, in the order in which students solve them."""
+"""All exercises by the name of their rule, in the order of the course."""
 
 
 def exercise_of(rule: str) -> Exercise:
@@ -243,7 +296,7 @@ def exercise_of(rule: str) -> Exercise:
         return EXERCISES[rule]
     told = inspect.getdoc(getattr(RULES, rule)) or ""
     task = " ".join(told.partition("\n\n")[0].replace("``", "").split())
-    return Exercise(rule, f"The “{rule}” rule", "", task, ())
+    return Exercise(rule, f"The “{rule}” rule", "", task)
 
 
 _TYPES = (
@@ -272,6 +325,11 @@ def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[obj
 def correct_results(exercise: Exercise) -> Iterator[object]:
     """Yield the correct result of each example of an exercise."""
     return results_of(exercise, getattr(RULES, exercise.rule))
+
+
+def sample_result(exercise: Exercise) -> object:
+    """Return the correct result of an exercise's ``sample``."""
+    return eval(exercise.sample, {**NAMES, exercise.rule: getattr(RULES, exercise.rule)})
 
 
 def wrong_example(rule: str, function: Callable[..., Any]) -> str:

@@ -19,8 +19,8 @@ from raftviz.teaching.write_raft.exercises import (
     EXERCISES,
     NAMES,
     Exercise,
-    correct_results,
     exercise_of,
+    sample_result,
 )
 
 _WIDTH = 88
@@ -28,17 +28,16 @@ _WIDTH = 88
 _HEADER = '''"""Write Raft's rules yourself.
 
 Each function in this file is one rule of the Raft algorithm. Replace the line "raise
-NotImplementedError" with your code. The examples in each docstring show the correct
-results, and references like (§5.2) point to sections of the Raft paper.
+NotImplementedError" with your code. Each docstring says what the function decides and
+shows one call. References like (§5.2) point to sections of the Raft paper.
 
-To test your code, save this file and use either a terminal or the app:
+You can work in the app or in your own editor:
 
-- In a terminal, run: {program} lab check {name}
-- In the app, choose Home › Build your own Raft › Write Raft and open this file. After
-  that, raftviz tests your code every time you save.
+- In the app, open Write Raft, the last chapter in the list of lessons.
+- In your own editor, save this file and run: {program} lab check {name}
 
-raftviz tests one rule at a time on many random runs, using its own code for the other
-rules. If your rule has a bug, you can watch a short run where it fails.
+raftviz attacks one rule at a time, using its own code for the other rules. If your rule
+has a bug, you can watch a short run that shows what goes wrong.
 
 A rule's result must depend only on its arguments. Don't modify them, and don't keep any
 state between calls. You won't see anything a rule prints, so to inspect a value, raise
@@ -83,7 +82,7 @@ def starting_file(name: str) -> str:
 
 
 def starting_function(exercise: Exercise) -> str:
-    """Return the Python function in which a student solves an exercise: its task and examples, but no code."""
+    """Return the Python function in which a student solves an exercise: its task and sample, but no code."""
     return _function(exercise.rule, _UNWRITTEN)
 
 
@@ -131,13 +130,13 @@ def _function(rule: str, body: str) -> str:
 
 
 def _task_of(rule: str) -> str:
-    """Return what a rule must do. Only rules with an exercise have examples."""
+    """Return what a rule must do. Only rules with an exercise have a sample call."""
     exercise = exercise_of(rule)
-    if not exercise.examples:
+    if not exercise.sample:
         return _wrapped(exercise.task)
     first, *rest = exercise.task.split("\n\n")
     parts = [_wrapped(f"{first.removesuffix('.')} ({exercise.section})."), *map(_wrapped, rest)]
-    parts.append("\n".join(_example_lines(exercise)))
+    parts.append(sample_of(exercise))
     return "\n\n".join(parts)
 
 
@@ -178,13 +177,10 @@ def signature_of(rule: str) -> str:
     )
 
 
-def _example_lines(exercise: Exercise) -> Iterator[str]:
-    """Yield the examples of an exercise as they would look in a Python console."""
-    for line in exercise.preparation.splitlines():
-        yield f"... {line}" if line.startswith((" ", ")")) else f">>> {line}"
-    for call, result in zip(exercise.examples, correct_results(exercise), strict=True):
-        yield f">>> {call}"
-        yield repr(result)
+def sample_of(exercise: Exercise) -> str:
+    """Return an exercise's sample call and its result as they would look in a Python console."""
+    call = "\n...     ".join(wrap(exercise.sample, _WIDTH - 12, break_long_words=False))
+    return f">>> {call}\n{sample_result(exercise)!r}"
 
 
 def _wrapped(paragraph: str) -> str:

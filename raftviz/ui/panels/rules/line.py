@@ -7,7 +7,6 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.core.reference.rulebook import Rule, rule_of
 from raftviz.core.reference.rulebook.alternatives import CHOICES
-from raftviz.raft import rules as functions
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.theme import Theme
@@ -36,9 +35,8 @@ class LineRequests(QObject):
 
 
 def exercise_for(rule: Rule) -> str:
-    """Return the exercise of the first function of a line that has one, or an empty text."""
-    exercises = {getattr(functions.RULES, name): name for name in EXERCISES}
-    return next((exercises[function] for function in rule.code if function in exercises), "")
+    """Return the first exercise in which a student writes this line, or an empty text."""
+    return next((name for name, exercise in EXERCISES.items() if rule.id in exercise.lines), "")
 
 
 class LineView(QWidget):
