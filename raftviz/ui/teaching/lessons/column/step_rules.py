@@ -8,8 +8,8 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import StretchingPageArea, column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
+from raftviz.ui.panels.rules.excerpt import FigureExcerpt
 from raftviz.ui.stage.widget import Stage
-from raftviz.ui.teaching.lessons.cards.figure_lines import FigureExcerpt
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 
 

@@ -47,6 +47,7 @@ from raftviz.ui.base.widgets.labels import (
 )
 from raftviz.ui.base.widgets.markdown import is_step_link, rich_text
 from raftviz.ui.base.widgets.plain_text import set_html
+from raftviz.ui.panels.rules.excerpt import FigureExcerpt
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import (
     AgainstRaftCard,
     against_raft_button,
@@ -65,7 +66,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
     linked_label,
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
-from raftviz.ui.teaching.lessons.cards.figure_lines import FigureExcerpt, RanLinesCard
+from raftviz.ui.teaching.lessons.cards.figure_lines import RanLinesCard
 from raftviz.ui.teaching.lessons.cards.fix_cards import fix_cards, slide_rules_card, trial_card
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
 from raftviz.ui.teaching.lessons.cards.proof_card import proof_cards

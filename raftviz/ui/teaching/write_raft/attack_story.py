@@ -1,0 +1,75 @@
+"""Turns the run of an attack into a story for the stage. This module needs no Qt."""
+
+from itertools import pairwise
+
+import attrs
+
+from raftviz.core.explain.moves.story_text import move_text
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.details import Details
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
+from raftviz.core.sim.staging import WATCHED_STORY
+from raftviz.teaching.write_raft.attack_run import AttackRun, open_run
+from raftviz.ui.stories.session import ContinuationSession
+from raftviz.ui.stories.story import SideStory, generated_caption
+
+ATTACK_S, STORM_S = 10.0, 45.0
+"""The longest time for which an attack plays, and the storm."""
+
+CALM = generated_caption("All is calm, and Ann has her seat.")
+
+_OPENING = "raftviz attacks. Every server runs your function."
+_STORM_OPENING = "A storm is coming. Every server runs your Raft."
+
+_TELLING: Details = frozenset({"bugs", "majorities"})
+"""The details that argue from Raft's rules, which the student has yet to find."""
+
+_CALM_SCENARIO = """raft 2
+cluster 3 machine=seats no_op=off
+whiteboard on
+elect S1 with S2 S3
+request book Ann to S1
+copy S1 -> S2 S3
+copy S1 -> S2 S3
+"""
+
+
+def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
+    """Return the story of a run, with a sentence for each move. It tells what servers do, but not why."""
+    secrecy = NO_SECRETS.in_rule_trial(_TELLING)
+    played = _watched(open_run(run), secrecy, is_harm=run.is_harm)
+    played.pace = max(1.0, played.length_s / (STORM_S if is_storm else ATTACK_S))
+    return SideStory(played, _STORM_OPENING if is_storm else _OPENING, run.ending)
+
+
+def calm_cluster() -> ContinuationSession:
+    """Return a cluster in which a leader has sold one seat."""
+    session = Session.of_scenario(parse_scenario(_CALM_SCENARIO))
+    played = _watched(session, NO_SECRETS.in_rule_trial(_TELLING), is_harm=False)
+    played.finish(-1)
+    return played
+
+
+def _watched(session: Session, secrecy: Secrecy, *, is_harm: bool) -> ContinuationSession:
+    """Return a whole run as scenes that the student can only watch. Each action begins a scene."""
+    session.go_to_end()
+    branch, history = session.branch, session.history
+    counts = sorted(branch.act_numbers(0, session.count))
+    if history.network_at(branch, 1).is_whiteboard:
+        del counts[0]  # Stopping the clock is no move.
+    elif counts[:1] != [0]:
+        counts.insert(0, 0)
+    stops = [*(Cursor(branch, count, branch.time_at(count)) for count in counts), session.cursor]
+    moments = [Moment(history, branch, stop.count, int(stop.time_us)) for stop in stops]
+    texts = [
+        move_text(before, after, is_decisive=after is moments[-1])
+        for before, after in pairwise(moments)
+    ]
+    checker = session.checker if is_harm else session.checker.without_violations()
+    played = ContinuationSession(checker, stops, texts, secrecy)
+    staging = attrs.evolve(WATCHED_STORY, withholds_rule=True)
+    played.spoilers.staged = lambda: staging
+    return played

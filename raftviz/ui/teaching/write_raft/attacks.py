@@ -1,0 +1,256 @@
+"""Attacks the functions in a student's file in separate processes, and keeps what came of it."""
+
+from collections.abc import Callable, Iterable
+from functools import partial
+from typing import TYPE_CHECKING
+
+import attrs
+from PySide6.QtCore import QObject, Signal
+
+from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, SURVIVED, VIOLATES
+from raftviz.teaching.write_raft.rule_file import WrittenRule, changed_rules
+from raftviz.ui.base.activities import Activities
+from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.widgets.background_job import BackgroundJob, Begin, Computation
+from raftviz.ui.teaching.write_raft.attack_stage import AttackStage
+
+if TYPE_CHECKING:
+    from raftviz.teaching.write_raft.attack_run import AttackScript
+    from raftviz.teaching.write_raft.rule_search import RuleRequest, RuleResult
+
+# Imports inside functions make the window open faster.
+# ruff: noqa: PLC0415
+
+STORM = "storm"
+"""Takes the place of a rule's name for the run with all of the student's functions."""
+
+
+@attrs.frozen
+class AttackOutcome:
+    """The last result of a function. If it ``is_earlier``, the student has changed the code since."""
+
+    result: "RuleResult"
+    is_earlier: bool = False
+    is_repair: bool = False
+    """Whether the function has survived an attack that beat an earlier version of it."""
+
+
+def _start_process(request: "RuleRequest") -> Computation:
+    from raftviz.teaching.write_raft.rule_search import RuleProcess
+
+    return RuleProcess(request)
+
+
+class Attacks(QObject):
+    """Runs the attack that the student has asked for, and plays it on the ``stage``.
+
+    A second process quietly judges the other functions that have no verdict, one after another. Lessons and
+    homework need those verdicts, and so does a student who uses another editor.
+    """
+
+    changed = Signal()
+    """Emitted when an attack begins or ends, and when an outcome no longer fits the code."""
+
+    def __init__(self, context: AppContext, parent: QObject, begin: Begin = _start_process) -> None:
+        super().__init__(parent)
+        self.stage = AttackStage(context, self)
+        self.is_in_old_assignment: Callable[[str], bool] = lambda _rule: False
+        """Returns whether the student's homework grades a rule without attacks."""
+        self.asked = ""
+        """The rule that the student has attacked last, or ``STORM``."""
+        self._text = self._file_name = ""
+        self._rules: dict[str, WrittenRule] = {}
+        self._outcomes: dict[str, AttackOutcome] = {}
+        self._without_attacks: dict[str, RuleResult] = {}
+        """For an old assignment, the second verdict on each function that an attack has beaten."""
+        self._won: dict[str, AttackScript] = {}
+        """The last attack that beat each function."""
+        self._typed: set[str] = set()
+        """The functions that the student is working on. Half-written code gets no verdict."""
+        self._watched, self._quiet = BackgroundJob(begin), BackgroundJob(begin)
+        self._running: dict[BackgroundJob, tuple[str, RuleRequest]] = {}
+        for job in (self._watched, self._quiet):
+            job.setParent(self)
+            job.ended.connect(partial(self._end, job))
+        context.get(Activities).add_part(self.judge_typed_code)
+
+    # What is known
+
+    def outcome_of(self, rule: str) -> AttackOutcome | None:
+        """Return the last outcome of a function or of the ``STORM``, even if the code has changed since."""
+        return self._outcomes.get(rule)
+
+    @property
+    def results(self) -> "dict[str, RuleResult]":
+        """The verdicts on the present code, by rule. They're the ones that count for lessons and homework."""
+        from raftviz.teaching.write_raft.rule_search import RuleResult
+
+        results = {}
+        for name, rule in self._rules.items():
+            if not rule.is_written:
+                results[name] = RuleResult(name, ERROR, line=rule.line, message=NOT_WRITTEN)
+            elif result := self._without_attacks.get(name) or self._present_result(name):
+                results[name] = result
+        return results
+
+    @property
+    def survivors(self) -> set[str]:
+        """The rules whose present code has survived its attacks."""
+        results = {name: self._present_result(name) for name in self._rules}
+        return {name for name, result in results.items() if result and result.verdict == SURVIVED}
+
+    @property
+    def can_storm(self) -> bool:
+        """Whether all exercises have survived."""
+        return self.survivors >= EXERCISES.keys()
+
+    def is_attacking(self, rule: str) -> bool:
+        """Return whether a process is attacking a function, or running the ``STORM``."""
+        return any(name == rule for name, _ in self._running.values())
+
+    def _present_result(self, rule: str) -> "RuleResult | None":
+        outcome = self._outcomes.get(rule)
+        return None if outcome is None or outcome.is_earlier else outcome.result
+
+    # Follow the student's file
+
+    def set_code(
+        self, text: str, file_name: str, rules: Iterable[WrittenRule], *, is_typed: bool = False
+    ) -> None:
+        """Take a new version of the file, which must be valid Python, and judge what has changed.
+
+        Code that ``is_typed`` in the window waits for ``attack`` or ``judge_typed_code``.
+        """
+        before, self._rules = self._rules, {rule.name: rule for rule in rules}
+        changed = changed_rules(self._text, text, before.keys() | self._rules.keys())
+        self._typed = self._typed | changed if is_typed else self._typed - changed
+        if changed:
+            changed.add(STORM)
+        has_new_lines = text != self._text
+        self._text, self._file_name = text, file_name
+        for name, outcome in self._outcomes.items():
+            if name in changed or (has_new_lines and outcome.result.verdict == ERROR):
+                self._outcomes[name] = attrs.evolve(outcome, is_earlier=True)
+                self._without_attacks.pop(name, None)
+        for job, (name, _) in [*self._running.items()]:
+            if name in changed:
+                self._cancel(job)
+        if unjudged := [name for name in self._unjudged() if name in changed]:
+            self._begin(self._quiet, unjudged[0])  # The student waits for this one.
+        self._judge_next()
+
+    def judge_typed_code(self) -> None:
+        """Judge the functions that the student has changed in the window without attacking them."""
+        self._typed.clear()
+        self._judge_next()
+
+    def forget(self) -> None:
+        """Forget the file and its outcomes, because another file or another student follows."""
+        self.stop()
+        self._text, self._rules, self._typed = "", {}, set()
+        self._outcomes, self._without_attacks, self._won = {}, {}, {}
+        self.stage.rest_on(None)
+        self.changed.emit()
+
+    def stop(self) -> None:
+        """End all processes."""
+        for job in [*self._running]:
+            self._cancel(job)
+
+    # Attack
+
+    def attack(self, rule: str) -> None:
+        """Attack a function, and play the result. This replaces an attack that hasn't ended yet."""
+        from raftviz.teaching.write_raft.rule_search import RuleResult
+
+        self.asked = rule
+        self._typed.discard(rule)
+        written, known = self._rules.get(rule), self._present_result(rule)
+        self._cancel(self._watched)
+        if written is None or not written.is_written:
+            line = written.line if written else 0
+            result = RuleResult(rule, ERROR, line=line, message=NOT_WRITTEN)
+            self._outcomes[rule] = AttackOutcome(result)
+            self.stage.rest_on(None)
+        elif known and known.run:  # Attacks are repeatable.
+            self.watch(rule)
+        else:
+            if self.is_attacking(rule):
+                self._cancel(self._quiet)
+            self._begin(self._watched, rule)
+        self._judge_next()
+
+    def storm(self) -> None:
+        """Run all of the student's functions through the storm, and play it."""
+        self.asked = STORM
+        self._begin(self._watched, STORM)
+        self._judge_next()
+
+    def watch(self, rule: str) -> None:
+        """Play the run of the last outcome of a function or of the ``STORM``, if there is one."""
+        outcome = self._outcomes.get(rule)
+        if outcome and outcome.result.run:
+            self.stage.play(outcome.result.run, is_storm=rule == STORM)
+
+    def _request(self, name: str, *, attacks: bool) -> "RuleRequest":
+        from raftviz.teaching.write_raft.rule_search import RuleRequest, StormRequest
+
+        if name == STORM:
+            return StormRequest(self._text, self._file_name)
+        line, won = self._rules[name].line, self._won.get(name)
+        return RuleRequest(self._text, self._file_name, name, line, attacks=attacks, won=won)
+
+    def _begin(self, job: BackgroundJob, name: str, *, attacks: bool = True) -> None:
+        request = self._request(name, attacks=attacks)
+        self._running[job] = name, request
+        job.begin(request)
+
+    def _cancel(self, job: BackgroundJob) -> None:
+        job.stop()
+        self._running.pop(job, None)
+
+    def _unjudged(self) -> list[str]:
+        return [
+            name
+            for name, rule in self._rules.items()
+            if rule.is_written
+            and not (self._present_result(name) or name in self._typed or self.is_attacking(name))
+        ]
+
+    def _needs_second_verdict(self, rule: str) -> bool:
+        result = self._present_result(rule)
+        is_beaten = result is not None and result.verdict in (VIOLATES, ERROR)
+        is_open = self._rules[rule].is_written and rule not in self._without_attacks
+        return is_beaten and is_open and self.is_in_old_assignment(rule)
+
+    def _judge_next(self) -> None:
+        if not self._quiet.runs:
+            if beaten := next(filter(self._needs_second_verdict, self._rules), None):
+                self._begin(self._quiet, beaten, attacks=False)
+            elif unjudged := self._unjudged():
+                self._begin(self._quiet, unjudged[0])
+        self.changed.emit()
+
+    def _end(self, job: BackgroundJob, news: object) -> None:
+        from raftviz.teaching.write_raft.rule_search import result_of
+
+        name, request = self._running.pop(job)
+        result = result_of(name, request.line, news)
+        if result.verdict == ERROR and request.text != self._text:
+            self._begin(job, name, attacks=request.attacks)  # The error's line can have moved.
+            return
+        if not request.attacks:
+            self._without_attacks[name] = result
+        else:
+            self._keep(name, result)
+            if job is self._watched and result.run:
+                self.watch(name)
+            elif job is self._watched:
+                self.stage.rest_on(None)
+        self._judge_next()
+
+    def _keep(self, name: str, result: "RuleResult") -> None:
+        is_repair = result.verdict == SURVIVED and name in self._won
+        self._outcomes[name] = AttackOutcome(result, is_repair=is_repair)
+        if result.run and result.run.is_harm:
+            self._won[name] = result.run.script
