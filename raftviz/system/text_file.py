@@ -59,6 +59,14 @@ def decode_text(
         raise ScriptError(NOT_UTF_8, len(lines), len(lines[-1]) + 1, advice) from error
 
 
+def encode_like(text: str, start: bytes) -> bytes:
+    """Encode a text like the file that begins with these four bytes, with the same byte order mark."""
+    for encoding in ("utf-32-le", "utf-32-be", "utf-16-le", "utf-16-be", "utf-8"):
+        if start.startswith(mark := "\ufeff".encode(encoding)):
+            return mark + text.encode(encoding)
+    return text.encode(json.detect_encoding(start))
+
+
 def encoded_lines(path: Path, longest: int) -> Iterator[bytes]:
     """Yield the lines of a large text file in UTF-8. If a line is longer than ``longest``, split it.
 

@@ -40,6 +40,8 @@ _MOST_NARROW_GROWTH = 1.6
 """The narrow column widens with the text only up to this factor, so that the cards can grow, too."""
 _MOST_COLUMN_SHARE = 0.4
 _PRESENTER_COLUMN_SHARE = 0.325
+_EDITOR_COLUMN_SHARE = 0.49
+_MOST_EDITOR_COLUMN_PX = 760
 
 _DRAWER_SHARE = 0.33
 _WHAT_IF_SHARE = 0.43
@@ -174,6 +176,10 @@ class PlaceSizes:
         if arrangement.situation.mode is WindowMode.PRESENTER:
             text = self._lessons.audience.slide_text
             return (text.column_share if text else _PRESENTER_COLUMN_SHARE) * window_width
+        if PanelId.WRITE_RAFT in arrangement.column and not arrangement.situation.has_text:
+            return min(
+                _EDITOR_COLUMN_SHARE * window_width, _MOST_EDITOR_COLUMN_PX * self.text_scale
+            )
         if all(arrangement.places[panel] in _NARROW_PLACES for panel in arrangement.column):
             column, growth = _NARROW_COLUMN, min(self.text_scale, _MOST_NARROW_GROWTH)
         elif PanelId.TRACE in arrangement.column and not arrangement.situation.has_text:

@@ -126,6 +126,25 @@ class EvidenceStore:
         owners = self._execute("SELECT student FROM code WHERE text = ?", text)
         return bool(owners) and (self._student,) not in owners
 
+    def set_note(self, kind: str, subject: str, text: str) -> None:
+        """Store a fact about the student's code. Its key contains a space, so it can't be a rule's name."""
+        self.set_code(f"{kind} {subject}", text)
+
+    def remove_note(self, kind: str, subject: str) -> None:
+        """Delete what ``set_note`` has stored."""
+        delete = "DELETE FROM code WHERE student = ? AND rule = ?"
+        self._execute(delete, self._student, f"{kind} {subject}")
+
+    def notes(self, kind: str) -> dict[str, str]:
+        """Return the student's notes of one kind, by their subjects."""
+        query = "SELECT rule, text FROM code WHERE student = ? AND instr(rule, ?) = 1"
+        rows = self._execute(query, self._student, f"{kind} ")
+        return {key.removeprefix(f"{kind} "): text for key, text in rows}
+
+    def has_anyone_noted(self, kind: str, subject: str) -> bool:
+        """Return whether any student on this computer has this note."""
+        return bool(self._execute("SELECT 1 FROM code WHERE rule = ?", f"{kind} {subject}"))
+
     def forget(self, lesson: LessonIds | None) -> None:
         """Delete the evidence of one lesson, or all evidence. Keep only which tries had failed."""
         if lesson is None:

@@ -5,7 +5,7 @@
 - ``asked``: the text, topic and edition of each answered question
 - ``attempt``: the progress changes that led to each first answer, in the column ``moves``
 - ``reset``: failed attempts that were deleted, or made under another name
-- ``code``: the code that passed an exercise
+- ``code``: the code that passed an exercise, and notes about the student's file, such as its drafts
 - ``assignment``, ``assigned``: the last opened version of each assignment, and its questions and tasks
 - ``place``: where the student has left each edition of a lesson, with the text of this edition
 - ``review``: the answers from which *Practice* calculates its schedule

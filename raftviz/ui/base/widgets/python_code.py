@@ -1,4 +1,4 @@
-"""Converts Python code to colored HTML."""
+"""Colors Python code, as HTML or in an editor."""
 
 from functools import lru_cache
 from html import escape
@@ -8,8 +8,10 @@ from pygments.formatters.html import HtmlFormatter
 from pygments.lexers.python import PythonLexer
 from pygments.style import Style
 from pygments.token import Comment, Keyword, Name, Number, Operator, String, Token
+from PySide6.QtGui import QColor, QFont, QSyntaxHighlighter, QTextCharFormat, QTextDocument
 
 from raftviz.core.reference.source_code import Source
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.theme.theme import Theme
 
@@ -29,6 +31,32 @@ def code_block(code: str, theme: Theme, *, on_slide: bool = False) -> str:
     return (
         f'<pre style="margin: 0; white-space: pre-wrap; {style}">{_highlighted(code, theme)}</pre>'
     )
+
+
+class PythonHighlighter(QSyntaxHighlighter):
+    """Colors the code in an editor, one line at a time."""
+
+    def __init__(self, document: QTextDocument, theme: Theme) -> None:
+        super().__init__(document)
+        self._lexer, self._style = PythonLexer(), _style(theme)
+
+    def set_theme(self, theme: Theme) -> None:
+        """Use the colors of a theme."""
+        self._style = _style(theme)
+        self.rehighlight()
+
+    @guarded
+    def highlightBlock(self, text: str) -> None:
+        position = 0
+        for _, token, word in self._lexer.get_tokens_unprocessed(text):
+            style, form = self._style.style_for_token(token), QTextCharFormat()
+            form.setForeground(QColor(f"#{style['color']}"))
+            form.setFontItalic(style["italic"])
+            if style["bold"]:
+                form.setFontWeight(QFont.Weight.Bold)
+            length = len(word.encode("utf-16-le", "replace")) // 2  # Qt counts an emoji twice.
+            self.setFormat(position, length, form)
+            position += length
 
 
 def _highlighted(code: str, theme: Theme) -> str:

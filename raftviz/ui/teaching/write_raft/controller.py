@@ -135,6 +135,11 @@ class LabController(QObject):
         self._activities.begin_exercise()
         self._context.show_panel(PanelId.WRITE_RAFT)
 
+    def open_exercise(self, rule: str) -> None:
+        """Begin *Write Raft*, and show the exercise for a rule."""
+        self.show()
+        self._context.show_in_panel(PanelId.WRITE_RAFT, rule)
+
     def _raise_panel(self) -> None:
         """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
         self.close_check()

@@ -32,12 +32,13 @@ from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
+from raftviz.ui.base.widgets.numbered_text import ERROR, WARNING
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.writing.copy_question import confirm_copies, copied_text
 from raftviz.ui.teaching.lessons.writing.drafts import NO_COPIES, LessonDrafts, checksum
 from raftviz.ui.teaching.lessons.writing.editor_place import EditorPlace
-from raftviz.ui.teaching.lessons.writing.lesson_text import ERROR, WARNING, LessonTextEdit
+from raftviz.ui.teaching.lessons.writing.lesson_text import LessonTextEdit
 
 CHANGED_ELSEWHERE = "Another program changed this file. Your text here hasn't been saved yet."
 RESTORED = "Your text has been restored, but it isn't saved yet."
