@@ -181,7 +181,8 @@ def receive(
         type(message) is messages.AppendEntriesResponse
         or type(message) is messages.AppendEntriesRequest
     ):
-        transition = handle_server_message(cluster, server, sender, message)
+        handle = cluster.message_handler or handle_server_message
+        transition = handle(cluster, server, sender, message)
     else:
         transition = _handle_other(cluster, server, sender, message, heard_recently=heard_recently)
     return transition if transition.server is server else _finished(cluster, server, transition)
@@ -261,7 +262,7 @@ def _handle_other(
     ):
         leader = server.leader_id
         return without_messages(server, IGNORE_VOTE_REQUEST, other=sender, leader=leader)
-    return handle_server_message(cluster, server, sender, message)
+    return (cluster.message_handler or handle_server_message)(cluster, server, sender, message)
 
 
 def _accept_request(

@@ -10,6 +10,7 @@ from raftviz.raft.quorum import Configuration
 from raftviz.raft.rules import RULES, ChangedRule, Rules
 from raftviz.raft.server import Follower, Server
 from raftviz.raft.state_machine import MACHINES, Replica
+from raftviz.raft.transition import Transition
 
 _Result = TypeVar("_Result")
 
@@ -117,6 +118,8 @@ class Cluster:
 
     ``rechecks`` is true if a user may have kept a server from acting on a majority. Then the server checks
     its majority again, even without a new copy or vote. Otherwise, such a check could find nothing.
+
+    A ``message_handler`` takes the place of ``handle_server_message``. Only a student's own rules need one.
     """
 
     configuration: Configuration
@@ -128,6 +131,7 @@ class Cluster:
     applies_later: bool = False
     lost_data: frozenset[int] = frozenset()
     rechecks: bool = False
+    message_handler: Callable[..., Transition] | None = None
 
     @classmethod
     def of_size(cls, size: int, options: Options | None = None, rules: Rules = RULES) -> "Cluster":

@@ -142,7 +142,8 @@ def with_real_copies(
     else:
         rules = with_rules(moment.history.cluster, moment.network.variants_of(leader.id), {}).rules
         is_doubted = rules.match_index_after_success is not RULES.match_index_after_success
-        is_doubted |= "match_index_after_success" in moment.history.own_rules
+        own = moment.history.own_rules
+        is_doubted |= "match_index_after_success" in own or "indexes_after_success_reply" in own
     if not is_doubted:
         return count
     index, term = count.number, leader.log.term_at(count.number)

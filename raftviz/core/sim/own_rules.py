@@ -9,10 +9,10 @@ from functools import partial
 from typing import Any
 
 from raftviz.core.sim.fault_reasons import OWN_RULE
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.core.sim.reason_forms.marks import as_fact
 from raftviz.raft import reasons as why
 from raftviz.raft.reasons import Explanation, Reason
-from raftviz.raft.rules import Rules
 from raftviz.system.text_rules import elided
 
 _MAX_LENGTH = 60
@@ -37,12 +37,10 @@ class OwnRules:
     def __init__(self) -> None:
         self._differences: dict[str, tuple[object, object]] = {}
 
-    def compared(
-        self, own: Mapping[str, Callable[..., Any]], built_in: Rules
-    ) -> dict[str, Callable[..., Any]]:
+    def compared(self, own: Mapping[str, Callable[..., Any]]) -> dict[str, Callable[..., Any]]:
         """Return functions that call the user's rules and compare their results."""
         return {
-            name: partial(self._call, name, function, getattr(built_in, name))
+            name: partial(self._call, name, function, correct_rule(name))
             for name, function in own.items()
         }
 

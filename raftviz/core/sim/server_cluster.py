@@ -7,6 +7,7 @@ from typing import Any
 import attrs
 
 from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.message_rules import MESSAGE_RULES, MessageHandler
 from raftviz.core.sim.server_settings import settings_of, with_timers
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Cluster
@@ -64,4 +65,8 @@ def with_rules(
     from raftviz.raft.variants.variant import with_replacements  # noqa: PLC0415 - the same
 
     rules = rules_with(variants)
-    return attrs.evolve(cluster, rules=with_replacements(rules, own) if own else rules)
+    if not own:
+        return attrs.evolve(cluster, rules=rules)
+    fields = {name: rule for name, rule in own.items() if name not in MESSAGE_RULES}
+    handler = MessageHandler(own) if len(fields) < len(own) else None
+    return attrs.evolve(cluster, rules=with_replacements(rules, fields), message_handler=handler)

@@ -14,7 +14,7 @@ When you change it, keep these techniques:
 """
 
 from collections.abc import Callable, Sequence
-from itertools import chain
+from itertools import chain, islice
 
 import attrs
 from msgspec.structs import replace
@@ -63,6 +63,7 @@ from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.core.sim.links.network import Flight, Link, Network
 from raftviz.core.sim.links.reach import Reach
 from raftviz.core.sim.links.routes import Route
+from raftviz.core.sim.message_rules import with_answered_request
 from raftviz.core.sim.own_rules import OwnRules
 from raftviz.core.sim.pending_events import APPLY, ARRIVAL, BATCH, TIMER, WRITE
 from raftviz.core.sim.reason_forms.marks import as_alone, as_fact
@@ -81,7 +82,6 @@ from raftviz.raft.follower import forgets_leader
 from raftviz.raft.inputs import ApplyDue, BatchDue, Input, TimerFired
 from raftviz.raft.messages import VOTE_REQUESTS, ClientRequest, Message, Outgoing
 from raftviz.raft.reasons import Because, Explanation, explain
-from raftviz.raft.rules import RULES
 from raftviz.raft.server import Persistent, server_after_restart
 from raftviz.raft.transition import FOLLOW, HEARTBEAT, KEEP, SAME, Transition
 
@@ -207,7 +207,7 @@ class World(ClientSimulator):
 
     def update_rules(self) -> None:
         """Update ``cluster`` after a change of the rules, of the enabled bugs or of the settings."""
-        network, own = self.network, self._own_rules.compared(self.history.own_rules, RULES)
+        network, own = self.network, self._own_rules.compared(self.history.own_rules)
         whole = self._whole
         if lost_data := servers_with_lost_data(self.hosts.values()):
             whole = attrs.evolve(whole, lost_data=lost_data)
@@ -403,6 +403,9 @@ class World(ClientSimulator):
         event = Delivered(flight)
         heard = type(message) in VOTE_REQUESTS and self.believes_in_leader(host, message)
         cluster = self.cluster_of(flight.target) if self._odd_clusters else self.cluster
+        if cluster.message_handler is not None:
+            until_sent = islice(self._earlier_records(), self._count - 1 - flight.cause, None)
+            cluster = with_answered_request(cluster, flight, until_sent)
         try:
             transition = receive(cluster, host.server, flight.source, message, heard_recently=heard)
             if heard and not host.server.leader_id:

@@ -1,12 +1,15 @@
 """The exercises of *Write Raft*. In each exercise, the student writes one rule of the algorithm.
 
-The parameters, the examples' results and the correct solution come from ``raft/rules.py``.
+The parameters, the examples' results and the correct solution come from ``raft/rules.py``, or for
+rules that the algorithm spreads over several places, from ``core/sim/message_rules.py``.
 
 To add an exercise:
 
-1. Choose a rule from ``RULE_NAMES`` (``rule_file.py``) that students can write from the paper alone. Do not
-   extend this list.
-2. Add an ``Exercise`` here. Explain each parameter, and give examples on which all correct solutions agree.
+1. Choose a rule from ``RULE_NAMES`` (``rule_file.py``) that students can work out from lessons 1 to 11. If
+   none fits, add a function with plain parameters to ``message_rules.py``. Its name mustn't be one that a
+   student's file could already use for a helper.
+2. Add an ``Exercise`` here, in the order of the course. Its task explains each parameter and whatever the
+   lessons don't teach. The answer belongs in its hint.
 3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, and some
    right ones to ``correct_solutions.py``.
 4. Run ``python -m tests.teaching.write_raft.measure_search --only NAME``. If finding a mistake takes more
@@ -21,10 +24,10 @@ from typing import Any
 
 import attrs
 
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, Server
 
 VIOLATES, SURVIVED, ERROR = "violates", "survived", "error"
@@ -46,7 +49,7 @@ NOT_WRITTEN = "this rule hasn't been written yet"
 class Exercise:
     """An exercise.
 
-    - ``rule``: the name of the rule in ``Rules``.
+    - ``rule``: the name of the function, one of ``RULE_NAMES``.
     - ``title``: the question that the rule answers.
     - ``section``: the section of the paper that describes the rule.
     - ``task``: what the function decides, and what its parameters mean. It doesn't give the answer.
@@ -124,6 +127,58 @@ _ALL = (
             "quorum({1, 2}, Configuration((1, 2, 3)))",
             "quorum({1, 2}, Configuration((1, 2, 3, 4)))",
             "quorum({1, 2}, Configuration((1, 2, 3, 4, 5)))",
+        ),
+    ),
+    Exercise(
+        "state_after_seeing_term",
+        "What does a message's term do to a server?",
+        "§5.1",
+        task="Return a server's (term, vote, role) after it sees a message's term, before it handles the "
+        "rest of the message.\n\n"
+        "current_term and voted_for (0 for nobody) are its values so far, and role is "
+        '"follower", "candidate", or "leader". message_term is the term in the message, and '
+        "is_response is False for a request. Another rule makes a candidate follow its election's winner.",
+        hint="A higher term makes every server a follower in that term, with no vote yet, whether it "
+        "comes in a request or a response. An equal or lower term changes nothing.",
+        lines=("step-down", "current-term"),
+        sample='state_after_seeing_term(3, 2, "follower", 3, False)',
+        examples=(
+            'state_after_seeing_term(3, 2, "follower", 3, False)',
+            'state_after_seeing_term(3, 2, "follower", 5, False)',
+            'state_after_seeing_term(3, 2, "follower", 4, True)',
+            'state_after_seeing_term(3, 1, "candidate", 4, False)',
+            'state_after_seeing_term(3, 1, "candidate", 4, True)',
+            'state_after_seeing_term(3, 1, "leader", 4, False)',
+            'state_after_seeing_term(3, 1, "leader", 4, True)',
+            'state_after_seeing_term(3, 1, "candidate", 3, False)',
+            'state_after_seeing_term(3, 1, "candidate", 3, True)',
+            'state_after_seeing_term(3, 1, "leader", 3, False)',
+            'state_after_seeing_term(3, 1, "leader", 3, True)',
+            'state_after_seeing_term(3, 1, "leader", 2, False)',
+        ),
+    ),
+    Exercise(
+        "restarts_election_timer",
+        "When does the election timer restart?",
+        "§5.2",
+        task="Return whether a follower or candidate restarts its election timer after it answers a "
+        "request.\n\n"
+        'rpc is "RequestVote" or "AppendEntries", and request_term is the term in it. The server has '
+        "already caught up with a higher term, so current_term is never lower than that. said_yes is "
+        "whether it granted the vote or accepted the entries. It can say no because of the term, its "
+        "vote, or its log.",
+        hint="Restart it when you grant a vote, and whenever the current leader sends AppendEntries, "
+        "even if your log doesn't match. Don't restart it when you vote no or the leader is stale, or "
+        "a server that can't lead could keep you from ever running.",
+        lines=("hear-leader", "grant-vote", "time-out"),
+        sample='restarts_election_timer("AppendEntries", 3, 3, True)',
+        examples=(
+            'restarts_election_timer("AppendEntries", 3, 3, True)',
+            'restarts_election_timer("AppendEntries", 3, 3, False)',
+            'restarts_election_timer("AppendEntries", 2, 3, False)',
+            'restarts_election_timer("RequestVote", 3, 3, True)',
+            'restarts_election_timer("RequestVote", 3, 3, False)',
+            'restarts_election_timer("RequestVote", 2, 3, False)',
         ),
     ),
     Exercise(
@@ -211,6 +266,28 @@ _ALL = (
         ")",
     ),
     Exercise(
+        "indexes_after_success_reply",
+        "What does a follower's “yes” prove?",
+        "§5.3, Figure 2",
+        task="Return the leader's new (match_index, next_index) for a follower that has accepted an "
+        "AppendEntries request. The response may have arrived late or twice.\n\n"
+        "match_index and next_index are the values right now, and the leader's log now ends at "
+        "last_log_index. The request that's being answered had entry_count entries, which came right "
+        "after prev_log_index.",
+        hint="The response only proves what was in its own request: the logs match up to "
+        "prev_log_index + entry_count. Raise match_index to that, but never lower it. The next entry "
+        "to send is the one after match_index.",
+        lines=("count-copies", "match-index"),
+        sample="indexes_after_success_reply(2, 3, 3, 2, 1)",
+        examples=(
+            "indexes_after_success_reply(2, 3, 3, 2, 1)",
+            "indexes_after_success_reply(2, 3, 7, 2, 2)",
+            "indexes_after_success_reply(0, 5, 4, 4, 0)",
+            "indexes_after_success_reply(4, 5, 7, 2, 2)",
+            "indexes_after_success_reply(6, 7, 7, 2, 2)",
+        ),
+    ),
+    Exercise(
         "merge_entries",
         "How does a follower store new entries?",
         "§5.3",
@@ -294,7 +371,7 @@ def exercise_of(rule: str) -> Exercise:
     """Return the exercise for a rule. If there is none, create one from the description of the rule."""
     if rule in EXERCISES:
         return EXERCISES[rule]
-    told = inspect.getdoc(getattr(RULES, rule)) or ""
+    told = inspect.getdoc(correct_rule(rule)) or ""
     task = " ".join(told.partition("\n\n")[0].replace("``", "").split())
     return Exercise(rule, f"The “{rule}” rule", "", task)
 
@@ -324,12 +401,12 @@ def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[obj
 
 def correct_results(exercise: Exercise) -> Iterator[object]:
     """Yield the correct result of each example of an exercise."""
-    return results_of(exercise, getattr(RULES, exercise.rule))
+    return results_of(exercise, correct_rule(exercise.rule))
 
 
 def sample_result(exercise: Exercise) -> object:
     """Return the correct result of an exercise's ``sample``."""
-    return eval(exercise.sample, {**NAMES, exercise.rule: getattr(RULES, exercise.rule)})
+    return eval(exercise.sample, {**NAMES, exercise.rule: correct_rule(exercise.rule)})
 
 
 def wrong_example(rule: str, function: Callable[..., Any]) -> str:

@@ -23,8 +23,8 @@ from collections.abc import Callable
 from types import FrameType, UnionType
 from typing import Any, get_args, get_origin, get_type_hints
 
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Log
-from raftviz.raft.rules import RULES
 from raftviz.system.platforms.processes import (
     disable_crash_reports,
     limit_memory,
@@ -99,7 +99,7 @@ class OwnRule:
         self.line = line
         self._clock = clock
         self._function, self._file_name = function, file_name
-        self._expected = get_type_hints(getattr(RULES, name))["return"]
+        self._expected = get_type_hints(correct_rule(name))["return"]
         self._calls = 0
         self._results: dict[bytes, Any] = {}
 

@@ -15,7 +15,8 @@ from typing import Any
 
 import attrs
 
-from raftviz.raft.rules import RULES, Rules
+from raftviz.core.sim.message_rules import MESSAGE_RULES, correct_rule
+from raftviz.raft.rules import Rules
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import decode_text
@@ -67,8 +68,11 @@ def reason_of(error: Exception) -> str:
 
 
 _FIELDS = tuple(attrs.fields_dict(Rules))
-RULE_NAMES = _FIELDS[: _FIELDS.index("first_write") + 1]
-"""The rules that a student can write. The list must not grow: a file may use any other name for a helper."""
+RULE_NAMES = (*_FIELDS[: _FIELDS.index("first_write") + 1], *MESSAGE_RULES)
+"""The rules that a student can write.
+
+A file may use any other name for a helper, so only add a name that no helper would plausibly have.
+"""
 
 MAX_SIZE = 10**6
 """The maximum size of a student's file in bytes."""
@@ -196,7 +200,7 @@ def load_rule(text: str, file_name: str, name: str, line: int = 1) -> Callable[.
         raise RuleError(f"{name} must be a function", line)
     if any(is_special(function) for is_special in _SPECIAL_FUNCTIONS):
         raise RuleError(f"{name} must be a regular function, without “async” or “yield”", line)
-    expected = inspect.signature(getattr(RULES, name))
+    expected = inspect.signature(correct_rule(name))
     try:
         inspect.signature(function).bind(*expected.parameters)
     except (TypeError, ValueError):

@@ -19,8 +19,8 @@ from typing import Any
 
 import attrs
 
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Entry, Log
-from raftviz.raft.rules import RULES
 from raftviz.system.platforms.processes import Watchdog
 from raftviz.system.process_context import process_context
 from raftviz.teaching.write_raft.own_rule import MEMORY, CallClock, OwnRule, protect_process
@@ -219,7 +219,7 @@ class RuleServer:
             if result.is_last:
                 self.stop()
             self._failed()
-        return getattr(RULES, name)(*arguments)
+        return correct_rule(name)(*arguments)
 
     def _result(self, name: str, arguments: tuple[Any, ...]) -> Any:
         """Return the result of a student's rule.

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from textwrap import indent, wrap
 
 from raftviz.core.reference.source_code import source_of
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.messages import ServerMessage
-from raftviz.raft.rules import RULES
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.platforms.terminal import quote
 from raftviz.system.terminal_command import program
@@ -94,7 +94,7 @@ def starting_code_of(rule: str, variant: str = "") -> str:
     SourceMissingError.
     """
     code = _function(rule, _body_of(variant) if variant else _UNWRITTEN)
-    modules = [getattr(RULES, rule).__module__]
+    modules = [correct_rule(rule).__module__]
     if variant:
         modules.append(VARIANTS[variant].replacement.__module__)
     imports = "".join(f"{line}\n" for line in sorted(_missing_imports(code, modules)))
@@ -171,7 +171,7 @@ def _missing_imports(code: str, modules: list[str]) -> Iterator[str]:
 
 def signature_of(rule: str) -> str:
     """Return the first line of a rule's function, such as ``def may_vote(voted_for: int, …) -> bool:``."""
-    told = str(inspect.signature(getattr(RULES, rule))).replace(str(ServerMessage), "ServerMessage")
+    told = str(inspect.signature(correct_rule(rule))).replace(str(ServerMessage), "ServerMessage")
     return (
         f"def {rule}{re.sub(r'[a-z_]+[.](?=[A-Za-z_.]*[A-Z])|[a-z_]+[.](?=[a-z_]+[.])', '', told)}:"
     )

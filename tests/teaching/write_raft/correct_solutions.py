@@ -257,3 +257,54 @@ def always_writes(before: Server, after: Server) -> bool:
 @solution_of("must_persist")
 def compares_everything(before: Server, after: Server) -> bool:
     return before != after
+
+
+@solution_of("state_after_seeing_term")
+def updates_the_three_values(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if current_term < message_term:
+        current_term, voted_for, role = message_term, 0, "follower"
+    return current_term, voted_for, role
+
+
+@solution_of("state_after_seeing_term")
+def takes_the_highest_term(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    term = max(current_term, message_term)
+    return (term, voted_for, role) if term == current_term else (term, 0, "follower")
+
+
+@solution_of("restarts_election_timer")
+def restarts_after_a_yes_or_for_the_leader(
+    rpc: str, request_term: int, current_term: int, said_yes: bool
+) -> bool:
+    return said_yes or (rpc == "AppendEntries" and request_term == current_term)
+
+
+@solution_of("restarts_election_timer")
+def rules_out_stale_requests_first(
+    rpc: str, request_term: int, current_term: int, said_yes: bool
+) -> bool:
+    if request_term < current_term:
+        return False
+    return rpc != "RequestVote" or said_yes
+
+
+@solution_of("indexes_after_success_reply")
+def continues_after_the_match_index(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    match_index = max(match_index, prev_log_index + entry_count)
+    return match_index, match_index + 1
+
+
+@solution_of("indexes_after_success_reply")
+def ignores_a_response_with_nothing_new(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    acknowledged = prev_log_index + entry_count
+    if acknowledged <= match_index:
+        return match_index, next_index
+    return acknowledged, acknowledged + 1

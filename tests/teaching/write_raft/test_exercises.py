@@ -6,7 +6,7 @@ import inspect
 
 import pytest
 
-from raftviz.raft.rules import RULES
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.teaching.write_raft.exercises import EXERCISES, Exercise
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.starting_code import starting_file
@@ -18,7 +18,7 @@ each_exercise = pytest.mark.parametrize(
 
 @each_exercise
 def test_the_task_explains_each_parameter(exercise: Exercise) -> None:
-    for name in inspect.signature(getattr(RULES, exercise.rule)).parameters:
+    for name in inspect.signature(correct_rule(exercise.rule)).parameters:
         assert name in exercise.task.replace(".", " ").split()
 
 
@@ -27,7 +27,7 @@ def test_the_examples_of_each_exercise_pass_as_doctests(exercise: Exercise) -> N
     space: dict[str, object] = {}
     exec(compile(starting_file("raft.py"), "raft.py", "exec"), space)
     (test,) = doctest.DocTestFinder().find(space[exercise.rule], globs=space)
-    test.globs[exercise.rule] = getattr(RULES, exercise.rule)
+    test.globs[exercise.rule] = correct_rule(exercise.rule)
     assert doctest.DocTestRunner().run(test) == (0, len(test.examples))
     assert test.examples
 

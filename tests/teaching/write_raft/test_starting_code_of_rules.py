@@ -56,4 +56,8 @@ def test_a_helper_may_have_the_name_of_a_rule_that_students_cannot_write() -> No
 
 
 def test_no_further_name_becomes_a_rule_in_the_files_of_students() -> None:
-    assert len(RULE_NAMES) == 47
+    assert RULE_NAMES[47:] == (
+        "state_after_seeing_term",
+        "restarts_election_timer",
+        "indexes_after_success_reply",
+    )

@@ -389,3 +389,99 @@ def compares_only_the_length_of_the_log(before: Server, after: Server) -> bool:
 @mistake_in("must_persist")
 def writes_only_committed_entries(before: Server, after: Server) -> bool:
     return before.commit_index != after.commit_index
+
+
+# What does a message's term do to a server?
+
+
+@mistake_in("state_after_seeing_term")
+def keeps_the_vote_in_a_higher_term(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if message_term > current_term:
+        return message_term, voted_for, "follower"
+    return current_term, voted_for, role
+
+
+@mistake_in("state_after_seeing_term")
+def ignores_the_term_of_responses(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if message_term > current_term and not is_response:
+        return message_term, 0, "follower"
+    return current_term, voted_for, role
+
+
+@mistake_in("state_after_seeing_term")
+def steps_down_on_an_equal_term(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if message_term >= current_term:
+        return message_term, 0, "follower"
+    return current_term, voted_for, role
+
+
+@mistake_in("state_after_seeing_term")
+def keeps_its_role_in_a_higher_term(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if message_term > current_term:
+        return message_term, 0, role
+    return current_term, voted_for, role
+
+
+# When does the election timer restart?
+
+
+@mistake_in("restarts_election_timer")
+def restarts_on_every_vote_request(
+    rpc: str, request_term: int, current_term: int, said_yes: bool
+) -> bool:
+    return rpc == "RequestVote" or request_term == current_term
+
+
+@mistake_in("restarts_election_timer")
+def restarts_only_after_a_yes(
+    rpc: str, request_term: int, current_term: int, said_yes: bool
+) -> bool:
+    return said_yes
+
+
+@mistake_in("restarts_election_timer")
+def restarts_for_a_stale_leader(
+    rpc: str, request_term: int, current_term: int, said_yes: bool
+) -> bool:
+    return rpc == "AppendEntries" or said_yes
+
+
+# What does a follower's “yes” prove?
+
+
+@mistake_in("indexes_after_success_reply")
+def matches_the_whole_log(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    return last_log_index, last_log_index + 1
+
+
+@mistake_in("indexes_after_success_reply")
+def matches_up_to_the_next_index(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    next_index += entry_count
+    return next_index - 1, next_index
+
+
+@mistake_in("indexes_after_success_reply")
+def lets_a_late_response_lower_the_indexes(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    return prev_log_index + entry_count, prev_log_index + entry_count + 1
+
+
+@mistake_in("indexes_after_success_reply")
+def matches_one_entry_too_many(
+    match_index: int, next_index: int, last_log_index: int, prev_log_index: int, entry_count: int
+) -> tuple[int, int]:
+    next_index = max(next_index, prev_log_index + entry_count + 1)
+    return next_index, next_index

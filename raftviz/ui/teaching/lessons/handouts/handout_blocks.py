@@ -13,11 +13,11 @@ from raftviz.core.scenario.action_grammar import shown_statement
 from raftviz.core.scenario.syntax_tree import ActionStatement
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.core.sim.needs import Need
 from raftviz.core.sim.secrecy.rules import OPEN_QUESTION
 from raftviz.core.sim.secrecy.viewpoint import as_seen
 from raftviz.raft.addresses import STANDARD_NAMING
-from raftviz.raft.rules import RULES
 from raftviz.teaching.lessons.markup.markdown import without_markup
 from raftviz.teaching.lessons.model.blocks import (
     Block,
@@ -109,7 +109,7 @@ def solution_html(block: Block) -> str:
         case Bugfix():
             return comparison_html(block.bug, block.correct, LIGHT, wide=True)
         case WritingTask():
-            solution = without_docstring(source_of(getattr(RULES, block.rule))).text
+            solution = without_docstring(source_of(correct_rule(block.rule))).text
             return f"<p><i>Solution:</i></p>{code_block(solution, LIGHT)}"
         case SliderBlock(study=study) if study.goal:
             return results_html(study, study.prepared[1:])
