@@ -4,7 +4,6 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-import attrs
 import click
 
 from raftviz.cli import option_types
@@ -21,11 +20,11 @@ from raftviz.teaching.write_raft.exercises import (
     NOT_CHECKED,
     NOT_WRITTEN,
     SURVIVED,
-    VIOLATES,
 )
 from raftviz.teaching.write_raft.rule_file import RuleFileError, WrittenRule, find_rules, read_rules
 from raftviz.teaching.write_raft.rule_search import LIMIT_S, RuleResult, check_rules
 from raftviz.teaching.write_raft.starting_code import starting_file
+from raftviz.teaching.write_raft.value_text import call_text
 
 RUNS = 500
 """The default number of random runs for each rule."""
@@ -80,13 +79,13 @@ def new(file: Path) -> None:
     "--limit",
     type=option_types.FloatRange(0.1, 1e6),
     default=LIMIT_S,
-    help="The time limit for each rule, in seconds.",
+    help="The time limit for each rule's random runs, in seconds.",
 )
 @click.option(
     "--save",
     "folder",
     type=click.Path(file_okay=False, path_type=Path),
-    help="When a run violates one of Raft's properties, save a recording in this folder.",
+    help="When a run does harm or violates one of Raft's properties, save a recording in this folder.",
 )
 @option_types.jobs_option
 @option_types.force_option
@@ -106,7 +105,8 @@ def check(
     This command runs the code in FILE, so only use it on your own files.
 
     For each rule, raftviz simulates clusters that use your function instead of the correct rule. It
-    looks for a short run that violates one of Raft's properties.
+    attacks them until a passenger loses a seat, a term has two leaders, or the cluster is stuck. If no
+    attack works, it looks for a random run that violates one of Raft's properties.
 
     The exit code is 0 if every rule passes. It's 1 if a rule is wrong, isn't written yet, or wasn't
     checked. It's 2 if FILE can't be read.
@@ -125,7 +125,7 @@ def check(
     if folder is None and not json_wanted and any(result.session for result in results):
         click.echo(_HOW_TO_WATCH)
     if json_wanted:
-        print_json({"functions": [attrs.asdict(result) for result in results]})
+        print_json({"functions": [result.as_json() for result in results]})
     if any(result.verdict != SURVIVED for result in results):
         sys.exit(FAILED)
 
@@ -151,10 +151,17 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
             )
     elif result.verdict == NOT_CHECKED:
         message = f"{NOT_CHECKED}: {message}"
-    elif result.verdict == VIOLATES:
+    elif result.arguments:
+        message += f"\n  The call was {call_text(result.name, result.arguments)}."
+    if result.run and (call := result.run.call):
+        message += f"\n  {call.server_name} called {call_text(call.rule, call.arguments)}, which returned {call.returned}."
+        message += f"\n  {call.evidence}"
+    if result.property:
         broken = next(
             raft_property for raft_property in PROPERTIES if raft_property.name == result.property
         )
+        if result.harm:
+            message += f"\n  This violates {broken.title}."
         message += f"\n  {broken.title} means: {broken.statement}"
     return f"{MARKS[result.verdict]} {result.name}: {where}{message}"
 

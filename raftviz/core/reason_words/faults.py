@@ -14,7 +14,7 @@ ROWS: Rows = {
         plain="{me} followed your decision to {did}.",
         cases={"suspect": "your decision for {me} to {did}, where Raft would {raft}"},
     ),
-    faults.OWN_RULE: "{me} used your {rule} function, which returned {result} instead of {expected}.",
+    faults.OWN_RULE: "{me} used your {rule} function, which returned {result}.",
     faults.BREAK_RULE: ReasonWords(
         "This change is now enabled: {why}.", exception="This change is now enabled on {me}: {why}."
     ),

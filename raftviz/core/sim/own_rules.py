@@ -35,7 +35,7 @@ class OwnRules:
     """Calls the user's rules, and remembers the results that differ from the built-in rules."""
 
     def __init__(self) -> None:
-        self._differences: dict[str, tuple[object, object]] = {}
+        self._differences: dict[str, object] = {}
 
     def compared(self, own: Mapping[str, Callable[..., Any]]) -> dict[str, Callable[..., Any]]:
         """Return functions that call the user's rules and compare their results."""
@@ -53,7 +53,7 @@ class OwnRules:
         except Exception:  # noqa: BLE001 - earlier mistakes of the user's rules can cause any error
             return result
         if result != expected:
-            self._differences[name] = result, expected
+            self._differences[name] = result
         return result
 
     def explain(self, server: int, because: tuple[Explanation, ...]) -> tuple[Explanation, ...]:
@@ -67,14 +67,9 @@ class OwnRules:
         differences = tuple(
             Explanation(
                 OWN_RULE,
-                {
-                    "me": server,
-                    "rule": name,
-                    "result": elided(repr(result), _MAX_LENGTH),
-                    "expected": elided(repr(expected), _MAX_LENGTH),
-                },
+                {"me": server, "rule": name, "result": elided(repr(result), _MAX_LENGTH)},
             )
-            for name, (result, expected) in self._differences.items()
+            for name, result in self._differences.items()
         )
         self._differences.clear()
         facts = (as_fact(explanation) for explanation in because if explanation.reason not in wrong)

@@ -31,7 +31,11 @@ def checking_code(
         for code in codes:
             if line := _line_of(code):
                 folder = tempfile.mkdtemp(dir=folders)
-                requests.append(RuleRequest(code.text, _FILE_NAME, code.rule, line, folder=folder))
+                requests.append(
+                    RuleRequest(
+                        code.text, _FILE_NAME, code.rule, line, folder=folder, attacks=False
+                    )
+                )
             else:
                 yield code, RuleResult(code.rule, ERROR, message=NOT_WRITTEN)
         with closing(trying_rules(requests, jobs)) as trying:

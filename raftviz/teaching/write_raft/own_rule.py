@@ -67,6 +67,8 @@ class CallClock:
         """The number of the current call, or 0 between calls."""
         self.calls = 0
         self.total_s = 0.0
+        self.latest: tuple[str, tuple[Any, ...]] | None = None
+        """The rule and the arguments of the latest call."""
         self._began_s = 0.0
 
     def begin(self) -> None:
@@ -112,6 +114,7 @@ class OwnRule:
         before = pickle.loads(packed)
         result = self._call(arguments)
         if arguments != before:
+            self._clock.latest = self.name, before
             raise RuleError(
                 f"{self.name} modifies its arguments. Return a new value instead", self.line
             )
@@ -122,6 +125,7 @@ class OwnRule:
         return result
 
     def _call(self, arguments: tuple[Any, ...]) -> Any:
+        self._clock.latest = self.name, arguments
         self._clock.begin()
         try:
             result = self._function(*arguments)

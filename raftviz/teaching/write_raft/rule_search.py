@@ -11,18 +11,23 @@ import attrs
 
 from raftviz.system.platforms.processes import Watchdog, crash_pipe, read_crash_pipe, report_crashes
 from raftviz.teaching.write_raft import own_rule
+from raftviz.teaching.write_raft.attack import FIRST_STEPS, LATER_STEPS, Attacker
+from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript, recording_of
 from raftviz.teaching.write_raft.confinement import confine_to
 from raftviz.teaching.write_raft.exercises import (
     ERROR,
+    EXERCISES,
     NOT_CHECKED,
     NOT_WRITTEN,
     SURVIVED,
     VIOLATES,
     wrong_example,
 )
-from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, load_rule
+from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, find_rules, load_rule
+from raftviz.teaching.write_raft.storm import STORM, run_storm
+from raftviz.teaching.write_raft.value_text import NamedValues, named_arguments
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import SearchFinding, SearchProgress
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.search_process import (
     PROCESS_LOST,
@@ -51,6 +56,11 @@ CRASHED = "this code crashes Python"
 VANISHED = "this code exits the program"
 TOO_MUCH_MEMORY = "this rule uses too much memory"
 
+NO_HARM = "No attack hurt a passenger, but your function isn't right yet."
+
+_FIRST_RUNS = 16
+"""After the attacks and this many random runs, a rule gets its first verdict."""
+
 _CONTROL_RUNS = 32
 
 _STARTED = "started;"
@@ -73,6 +83,9 @@ class RuleRequest:
     ``seed`` is the seed of the search, as in ``search_randomly``. If a call of the function takes
     longer than ``call_s`` seconds, the search ends. If the call even prevents this measurement, the
     search ends after ``blocked_s`` seconds. If there is a ``folder``, the code can write only there.
+
+    Without ``attacks``, only the examples and the random runs count. ``won`` is an attack that beat an
+    earlier version of the function. It's replayed first.
     """
 
     text: str
@@ -85,6 +98,31 @@ class RuleRequest:
     call_s: float = CALL_S
     blocked_s: float = own_rule.BLOCKED_S
     folder: str = ""
+    attacks: bool = True
+    won: AttackScript | None = None
+
+
+@attrs.frozen
+class StormRequest(RuleRequest):
+    """A request to run all written functions of a file together through the storm."""
+
+    rule: str = STORM
+
+
+@attrs.frozen
+class RuleFinding(SearchFinding):
+    """The result of the attacks. ``run`` is the harm, or else the attack ``won`` failing."""
+
+    run: AttackRun | None = None
+
+
+@attrs.frozen
+class RuleFailed(SearchFailed):
+    """An error in a call with these ``arguments``, or a wrong example with the attack ``won`` failing."""
+
+    arguments: NamedValues = ()
+    run: AttackRun | None = None
+    is_wrong_example: bool = False
 
 
 class RuleProcess(SearchProcess):
@@ -131,24 +169,15 @@ class RuleProcess(SearchProcess):
 
 
 def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
-    """Search for a violation with the student's rule. If the rule cannot be used, return SearchFailed.
+    """Search for harm or a violation with the student's rule. If it cannot be used, return SearchFailed.
 
-    The result is also SearchFailed if the rule violates no property but is wrong for an example.
+    The result is also SearchFailed if the rule does neither but is wrong for an example.
     """
     name, line = request.rule, request.line
     try:
-        clock.begin()
-        function = load_rule(request.text, request.file_name, name, line)
-        clock.end()
-        rule = own_rule.OwnRule(name, line, function, request.file_name, clock)
-        goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {name: rule})
-        wrong = wrong_example(name, rule)
-        runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
-        finding = yield from search_randomly(
-            goal, seed=request.seed, limit_s=request.limit_s, runs=runs
-        )
+        return (yield from _try_rule(request, clock))
     except RuleError as error:
-        return SearchFailed(str(error), error.line)
+        return RuleFailed(str(error), error.line, arguments=_latest_arguments(clock))
     except MemoryError:
         return SearchFailed(TOO_MUCH_MEMORY, line)
     except Exception as error:  # noqa: BLE001 - a wrong result can cause any exception in the algorithm
@@ -161,9 +190,103 @@ def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSea
         return SearchFailed(
             f"{name} returned a value that caused an error in the algorithm: {reason}", line
         )
+
+
+def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
+    name, line = request.rule, request.line
+    if isinstance(request, StormRequest):
+        return _storm(request, clock)
+    rule = _loaded(request, name, line, clock)
+    wrong = wrong_example(name, rule)
+    runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
+    goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {name: rule})
+    search = search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
+    # The attacks keep the promises of the exercises, such as complete logs. Other rules have none.
+    if request.attacks and name in EXERCISES:
+        return (yield from _attack(Attacker(name, rule, request.won), search, wrong, line))
+    finding = yield from search
     if wrong and not finding.found:
-        return SearchFailed(wrong, line)
+        return RuleFailed(wrong, line, is_wrong_example=True)
     return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())
+
+
+def _loaded(
+    request: RuleRequest, name: str, line: int, clock: own_rule.CallClock
+) -> own_rule.OwnRule:
+    clock.begin()
+    function = load_rule(request.text, request.file_name, name, line)
+    clock.end()
+    return own_rule.OwnRule(name, line, function, request.file_name, clock)
+
+
+def _latest_arguments(clock: own_rule.CallClock) -> NamedValues:
+    return named_arguments(*clock.latest) if clock.latest else ()
+
+
+def _storm(request: StormRequest, clock: own_rule.CallClock) -> RuleFinding:
+    rules = {
+        rule.name: _loaded(request, rule.name, rule.line, clock)
+        for rule in find_rules(request.text, request.file_name)
+        if rule.is_written and rule.name in EXERCISES
+    }
+    return _finding_of(run_storm(rules))
+
+
+def _attack(attacker: Attacker, search: Search, wrong: str, line: int) -> RuleSearch:
+    """Attack a rule, and then make the random runs of ``search``. ``wrong`` tells of a wrong example.
+
+    After the first runs, the ``best`` of each progress says that the rule has survived so far.
+    """
+    began_s = time.monotonic()
+    harm = attacker.replay_attacks() or attacker.search(FIRST_STEPS)
+    runs, finding = 0, None
+    while not (harm or finding):
+        try:
+            progress = next(search)
+        except StopIteration as end:
+            finding = end.value
+            continue
+        runs = progress.runs
+        if progress.best:
+            harm = attacker.follow_up(progress.best.seed)
+        elif runs >= _FIRST_RUNS and not wrong:
+            so_far = RuleFinding(
+                found=False,
+                variant=NO_VARIANT,
+                runs=runs,
+                says=attacker.praise,
+                run=attacker.repelled,
+            )
+            yield attrs.evolve(progress, phase=SURVIVED, best=so_far)
+        else:
+            yield progress
+    if finding and not finding.found and not wrong:
+        harm = attacker.search(LATER_STEPS)
+    if harm:
+        seconds = round(time.monotonic() - began_s, 3)
+        return attrs.evolve(_finding_of(harm), runs=runs, seconds=seconds)
+    assert finding is not None
+    if not (finding.found or wrong):
+        says = attacker.praise
+    else:
+        violation = finding.says if finding.found else ""
+        says = " ".join(filter(None, (NO_HARM, violation, wrong, attacker.cost)))
+    if wrong and not finding.found:
+        return RuleFailed(says, line, run=attacker.repelled, is_wrong_example=True)
+    return RuleFinding(**{**attrs.asdict(finding), "says": says}, run=attacker.repelled)
+
+
+def _finding_of(run: AttackRun) -> RuleFinding:
+    return RuleFinding(
+        found=run.is_harm,
+        variant=NO_VARIANT,
+        property=run.violated,
+        acts=run.actions,
+        servers=run.script.story.settings.servers,
+        session=recording_of(run) if run.is_harm else "",
+        says=run.ending,
+        run=run,
+    )
 
 
 def _search_without_rule(request: RuleRequest) -> Iterator[SearchProgress]:
@@ -182,7 +305,7 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
     clock = own_rule.CallClock()
 
     def report(line: int) -> None:
-        news.send(SearchFailed(ENDLESS, line))
+        news.send(RuleFailed(ENDLESS, line, arguments=_latest_arguments(clock)))
 
     try:
         pipe = report_crashes(crash)
@@ -222,43 +345,66 @@ _LOOK_S = 0.01
 
 @attrs.frozen
 class RuleResult:
-    """What happened when raftviz tried a student's rule. JSON output has the same keys, in this order.
+    """What happened when raftviz tried a student's rule. JSON output has the keys up to ``harm``.
 
-    - ``verdict``: ``VIOLATES`` if a run violates a property, ``SURVIVED`` if none does, ``ERROR`` if the
-      rule cannot be used, or ``NOT_CHECKED``.
+    - ``verdict``: ``VIOLATES`` if a run does harm or violates a property, ``SURVIVED`` if none does,
+      ``ERROR`` if the rule cannot be used or only ``is_wrong_example``, or ``NOT_CHECKED``.
     - ``property`` and ``actions``: the violated property, and the number of actions in the shortest run.
     - ``runs`` and ``seconds``: the number of random runs, and how long they took.
     - ``message`` and ``line``: a sentence for the student, and a line in the file.
     - ``session``: a recording of the shortest run. It opens without the student's code.
+    - ``harm``: how an attack ended, such as “Ann loses her seat.” If it violates no property, ``property``
+      is None.
+    - ``run``: the run with the harm, or else the attack ``won`` failing against this code.
+    - ``arguments``: the arguments of the call that caused an error.
     """
 
     name: str
     verdict: str
-    property: str = ""
+    property: str | None = ""
     actions: int = 0
     runs: int = 0
     seconds: float = 0.0
     message: str = ""
     line: int = 0
     session: str = ""
+    harm: str | None = None
+    run: AttackRun | None = None
+    arguments: NamedValues = ()
+    is_wrong_example: bool = False
+
+    def as_json(self) -> dict[str, object]:
+        """Return what ``lab check --json`` prints for this rule."""
+        return attrs.asdict(
+            self, filter=attrs.filters.exclude("run", "arguments", "is_wrong_example")
+        )
 
 
 def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleResult:
     """Convert the result of a search with a student's rule to a ``RuleResult``."""
     if isinstance(news, SearchFailed):
         verdict = ERROR if news.cause == "input" else NOT_CHECKED
-        return RuleResult(name, verdict, line=news.line or line, message=news.sentence)
+        result = RuleResult(name, verdict, line=news.line or line, message=news.sentence)
+        if not isinstance(news, RuleFailed):
+            return result
+        return attrs.evolve(
+            result, run=news.run, arguments=news.arguments, is_wrong_example=news.is_wrong_example
+        )
     verdict = VIOLATES if news.found else SURVIVED
+    run = news.run if isinstance(news, RuleFinding) else None
+    harm = run.ending if run and run.is_harm else None
     return RuleResult(
         name,
         verdict,
-        news.property,
+        None if harm and not news.property else news.property,
         news.acts,
         news.runs,
         news.seconds,
         news.says,
         line,
         news.session,
+        harm,
+        run,
     )
 
 

@@ -11,7 +11,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim import world
 from raftviz.raft import reasons as why
-from raftviz.tools.search.verdict.stored import _stored_verdicts
+from raftviz.tools.search.verdict.stored import stored_verdicts
 from tests.core.explain import card_claims
 from tests.core.explain.card_claims import false_notes, notes
 from tests.core.explain.claims import CLAIMS, false_claims, texts
@@ -20,7 +20,7 @@ from tests.unmatched_patterns import unmatched
 
 STORIES = {
     f"{' + '.join(changes)} {number}": (changes, answer.story.scenario)
-    for changes, verdict in _stored_verdicts().items()
+    for changes, verdict in stored_verdicts().items()
     for number, answer in enumerate(verdict.answers)
     if answer.story
 }

@@ -70,7 +70,7 @@ def test_the_explanation_of_a_wrong_vote_names_the_wrong_rule() -> None:
     wrong, *others = explanations(world, OWN_RULE)
     assert "may_vote" in wrong
     assert "True" in wrong
-    assert "False" in wrong
+    assert "False" not in wrong
     assert not any("hadn't voted" in other for other in others)
 
 

@@ -6,14 +6,14 @@ from raftviz.teaching.lessons.model.questions import DecisionQuestion
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.solution_walk import walk
 from raftviz.tools.consequences.consequence import find_consequence
-from raftviz.tools.search.verdict.stored import _stored_verdicts
+from raftviz.tools.search.verdict.stored import stored_verdicts
 from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule, of_decision
 from tests.tools.consequences.campaign import wrong_answers
 
 
 def stories_of_verdicts():
     """Yield the name and the story of each stored verdict that has one."""
-    for (change,), verdict in _stored_verdicts().items():
+    for (change,), verdict in stored_verdicts().items():
         if verdict.story:
             yield change, of_changed_rule(change, Secrecy())
 

@@ -5,7 +5,7 @@ is close to it, the real simulator plays the moves and an ending, which can add 
 that is found works. A search without a result proves nothing.
 """
 
-from collections.abc import Generator, Iterator, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 
 import attrs
 
@@ -14,6 +14,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import rules_with
+from raftviz.raft.variants.variant import Replacement
 from raftviz.tools.search.verdict.board import Board, BoardPosition
 from raftviz.tools.search.verdict.exploration import (
     Exploration,
@@ -26,7 +27,7 @@ from raftviz.tools.search.verdict.exploration import (
 )
 from raftviz.tools.search.verdict.larger_clusters import with_size
 from raftviz.tools.search.verdict.server_rows import suggests_harm
-from raftviz.tools.search.verdict.story import ToldStory, harm_story
+from raftviz.tools.search.verdict.story import StoryScript, ToldStory, harm_story
 from raftviz.tools.search.verdict.trial_run import TrialRun, changed_rules, shortened
 
 _SIZES = range(3, 7)
@@ -102,6 +103,19 @@ def find_harm(
                 return told
     counted = (search for (size, _), search in searches.items() if servers in (None, size))
     return limits_of(passes, sum(search.positions for search in counted))
+
+
+def harms_with(own_rules: Mapping[str, Replacement]) -> Iterator[StoryScript | None]:
+    """Yield the scripts in which functions that replace Raft's do harm. In between, regularly yield None."""
+    searches: dict[tuple[int, bool], _HarmSearch] = {}
+    for limits in _ordered_passes(attrs.evolve(RULES, **own_rules)):
+        if (cluster := (limits.servers, limits.has_pipeline)) not in searches:
+            start = TrialRun.of_new_cluster(
+                (), limits.servers, has_pipeline=limits.has_pipeline, own_rules=own_rules
+            )
+            searches[cluster] = _HarmSearch(start)
+        if run := (yield from searches[cluster].searching(limits)):
+            yield run.script
 
 
 def _ordered_passes(rules: Rules) -> list[SearchPass]:

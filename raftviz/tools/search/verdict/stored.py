@@ -14,10 +14,11 @@ FILE_NAME = "verdicts.json"
 
 def stored_verdict(changes: Sequence[str]) -> Verdict | None:
     """Return the verdict on one listed change. Return None for all other changes."""
-    return _stored_verdicts().get(tuple(changes))
+    return stored_verdicts().get(tuple(changes))
 
 
 @cache
-def _stored_verdicts() -> Mapping[tuple[str, ...], Verdict]:
+def stored_verdicts() -> Mapping[tuple[str, ...], Verdict]:
+    """Return all stored verdicts by their changes."""
     verdicts = msgspec.json.decode(asset_path(FILE_NAME).read_bytes(), type=list[Verdict])
     return {verdict.changes: verdict for verdict in verdicts}

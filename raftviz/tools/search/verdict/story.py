@@ -72,6 +72,17 @@ class StoryScript:
         lines = [f"raft {VERSION}", *cluster_lines(settings, is_saved=False)]
         return _text(lines if self.is_timed else [*lines, "whiteboard on"])
 
+    def with_own_clients(self) -> "StoryScript":
+        """Return the script with a client for each passenger, unless this can change the events."""
+        if self.is_timed or any(re.search(r"\bC\d", line) for line in self.statements):
+            return self
+        numbers = itertools.count(1)
+        lines = (
+            f"{line} from C{next(numbers)}" if line.startswith("request ") else line
+            for line in self.statements
+        )
+        return attrs.evolve(self, statements=tuple(lines))
+
 
 @attrs.frozen
 class ToldStory:
@@ -84,15 +95,9 @@ class ToldStory:
 
 def shown_scenario(story: HarmStory) -> str:
     """Return the scenario of a story with a client for each passenger, unless this can change the events."""
-    statements = [move.statement for move in story.moves]
-    if story.is_timed or any(re.search(r"\bC\d", statement) for statement in statements):
-        return story.scenario
-    numbers = itertools.count(1)
-    lines = [
-        f"{line} from C{next(numbers)}" if line.startswith("request ") else line
-        for line in statements
-    ]
-    return story.setup + _text(lines)
+    script = StoryScript.of(story)
+    shown = script.with_own_clients()
+    return story.scenario if shown is script else story.setup + _text(shown.statements)
 
 
 def open_story(story: HarmStory) -> Session:

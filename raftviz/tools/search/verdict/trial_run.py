@@ -1,6 +1,6 @@
 """Play moves in the real simulator, and remove those that a harm does not need."""
 
-from collections.abc import Generator, Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Mapping, Sequence
 from itertools import combinations
 
 import attrs
@@ -21,6 +21,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.raft.cluster import Options
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import rules_with
+from raftviz.raft.variants.variant import Replacement
 from raftviz.tools.search.exhaustive.bounds import default_bounds
 from raftviz.tools.search.verdict.exploration import Moves
 from raftviz.tools.search.verdict.story import StoryScript
@@ -63,15 +64,22 @@ class TrialRun(BackgroundRun):
 
     @classmethod
     def of_new_cluster(
-        cls, changes: Sequence[str], servers: int, *, has_pipeline: bool = False
+        cls,
+        changes: Sequence[str],
+        servers: int,
+        *,
+        has_pipeline: bool = False,
+        own_rules: Mapping[str, Replacement] | None = None,
     ) -> "TrialRun":
-        """Return the run of a new cluster on the whiteboard."""
+        """Return the run of a new cluster on the whiteboard. ``own_rules`` replace Raft's, by name."""
         variants = tuple(changes)
         options = _options_for(variants)
         if has_pipeline:
             options = attrs.evolve(options, pipeline=2, max_entries=1)
         settings = Settings(servers=servers, options=options, variants=variants)
         session = Session.of_settings(settings)
+        if own_rules:
+            session.set_own_rules(own_rules)
         play_moves(session, [acts.Whiteboard(is_on=True)])
         return cls.of(session)
 

@@ -1,0 +1,183 @@
+"""Attack a student's function until a seat is lost, a term has two leaders, or the cluster is stuck.
+
+An attack only counts if the same moves are harmless with Raft's rule. All limits are numbers of steps, so a
+student's computer and a teacher's agree. This runs the student's code, so use it only in a protected process.
+"""
+
+from collections.abc import Iterator
+from functools import cached_property
+from itertools import count, islice
+
+import attrs
+
+from raftviz.core.explain.harms.visible_harm import HarmKind
+from raftviz.core.properties.liveness import unused_client
+from raftviz.core.scenario.action_grammar import act_to_text
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.possible_moves import next_command
+from raftviz.core.sim.clients.client import generate_command
+from raftviz.core.sim.units import instant_text
+from raftviz.raft.variants.variant import Replacement
+from raftviz.teaching.write_raft.attack_cost import cost_sentence
+from raftviz.teaching.write_raft.attack_list import stored_attacks
+from raftviz.teaching.write_raft.attack_play import LONG_PATIENCE, AttackPlay, OwnFunctions
+from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript
+from raftviz.teaching.write_raft.blame import run_with_blame
+from raftviz.tools.search.random.run_generator import generate_run
+from raftviz.tools.search.random.shrinker import Shrinker
+from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
+from raftviz.tools.search.verdict.harm_search import harms_with
+from raftviz.tools.search.verdict.story import StoryScript
+
+FIRST_STEPS, LATER_STEPS = 300, 2000
+"""The steps of the search for new attacks, before and after the random runs."""
+
+_FURTHER_ATTACKS = 12
+"""After a harm that no passenger notices, this many more attacks look for a passenger's loss."""
+
+_SUSPECTS = 12
+"""How many of the runs that differ from Raft's are continued in each way."""
+
+_MEASURED = 4
+
+
+class Attacker:
+    """Attacks one function. ``repelled`` is the run in which the attack ``won`` fails against it."""
+
+    def __init__(self, rule: str, function: Replacement, won: AttackScript | None = None) -> None:
+        self._functions, self._won = {rule: function}, won
+        self._stories = stored_attacks(rule)
+        self._search = harms_with(self._functions)
+        self._suspects: list[AttackPlay] = []
+        """The harmless runs in which the function answered differently from Raft."""
+        self._waited: list[AttackPlay] = []
+        self._followed: set[int] = set()
+        self.repelled: AttackRun | None = None
+
+    def replay_attacks(self) -> AttackRun | None:
+        """Return the harm that the attack ``won`` or a stored attack does, or None."""
+        if self._won:
+            play = self._play(self._won)
+            if self._is_proof(play):
+                return run_with_blame(play)
+            self.repelled = None if play.is_harm else play.to_run()
+        found = self._stored_harm() or self._continued_harm(self._suspects)
+        return self._told(found) if found else None
+
+    def search(self, steps: int) -> AttackRun | None:
+        """Continue the search for a new attack, unless the function has always answered like Raft."""
+        for story in islice(self._search, steps if self._suspects else 0):
+            if story and (found := self._harm_after(story.with_own_clients())):
+                return self._told(found)
+        return None
+
+    def follow_up(self, seed: int) -> AttackRun | None:
+        """Turn the random run with this seed, which violates a property, into harm if possible."""
+        if self._followed:
+            return None
+        self._followed.add(seed)
+        found = self._harm_after(random_story(seed, self._functions))
+        return self._told(found) if found else None
+
+    @cached_property
+    def cost(self) -> str:
+        """A sentence about what the function costs compared with Raft's rule, or an empty text."""
+        return cost_sentence(self._waited[:_MEASURED])
+
+    @property
+    def praise(self) -> str:
+        """What to say about a function that has survived."""
+        return f"Your function survived {len(self._stories)} attacks. {self.cost}".rstrip()
+
+    def _play(self, script: AttackScript) -> AttackPlay:
+        return AttackPlay(script, self._functions)
+
+    def _is_proof(self, play: AttackPlay) -> bool:
+        """Return whether a run ends in harm that's the function's fault."""
+        if not (play.is_harm and play.answers) or AttackPlay(play.to_run().script, {}).is_harm:
+            return False
+        return (
+            not play.is_stuck
+            or AttackPlay(play.script, self._functions, patience=LONG_PATIENCE).is_stuck
+        )
+
+    def _stored_harm(self) -> AttackPlay | None:
+        rivals, last = None, len(self._stories)
+        for number, story in enumerate(self._stories):
+            if number > last:
+                break
+            play = self._play(AttackScript(story))
+            if self._is_proof(play):
+                if play.harm and play.harm.kind is not HarmKind.TWO_LEADERS:
+                    return play
+                rivals, last = rivals or play, min(last, number + _FURTHER_ATTACKS)
+            elif play.answers:
+                self._suspects.append(play)
+        return rivals
+
+    def _harm_after(self, story: StoryScript) -> AttackPlay | None:
+        play = self._play(AttackScript(story))
+        return play if self._is_proof(play) else self._continued_harm([play])
+
+    def _continued_harm(self, suspects: list[AttackPlay]) -> AttackPlay | None:
+        """Continue harmless runs: first with a new leader who sells a seat, and then by waiting."""
+        violating = [play for play in suspects if play.violations][: _SUSPECTS // 3]
+        for script in (script for play in violating for script in _takeovers(play)):
+            if self._is_proof(play := self._play(script)):
+                return play
+        for suspect in suspects[:_SUSPECTS]:
+            for script in _waits(suspect):
+                if self._is_proof(play := self._play(script)):
+                    return play
+                self._waited.append(play)
+        return None
+
+    def _told(self, play: AttackPlay) -> AttackRun:
+        """Leave out the moves that had no effect, and find the call to blame."""
+        moves = tuple(move for at, move in enumerate(play.moves) if at not in play.ineffective)
+        if moves != play.moves:
+            story = attrs.evolve(play.script.story, statements=moves)
+            if self._is_proof(shorter := self._play(attrs.evolve(play.script, story=story))):
+                play = shorter
+        return run_with_blame(play)
+
+
+def _continued(play: AttackPlay, *moves: str, waits: bool = False) -> AttackScript:
+    return AttackScript(attrs.evolve(play.script.story, statements=(*play.moves, *moves)), waits)
+
+
+def _takeovers(play: AttackPlay) -> Iterator[AttackScript]:
+    """Yield the scripts in which each server in turn becomes the leader and sells a seat."""
+    world = play.world
+    if play.script.story.is_timed:
+        return
+    for server in world.hosts:
+        others = tuple(other for other in world.hosts if other != server)
+        # A server in an old term needs one election to learn the current term.
+        elect, copy = acts.Elect(server, others), acts.Copy(server, others)
+        booking = acts.Request(next_command(world, "seats"), server, unused_client(world))
+        yield _continued(play, *map(act_to_text, (elect, elect, booking, copy, copy)))
+
+
+def _waits(play: AttackPlay) -> Iterator[AttackScript]:
+    """Yield the scripts in which passengers wait after a run."""
+    yield _continued(play, waits=True)
+
+
+def random_story(seed: int, functions: OwnFunctions) -> StoryScript:
+    """Return a short version of a random run that violates a property, with passengers as its clients."""
+    goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, functions)
+    plan = generate_run(seed, goal)
+    assert plan is not None, "a seed must give the same run again"
+    shrinker = Shrinker(plan, goal)
+    for _ in shrinker.shrinking():
+        pass
+    plan, lines, numbers = shrinker.plan, [], count(1)
+    for step in plan.steps:
+        act = step.act
+        if isinstance(act, acts.Request):
+            act = attrs.evolve(act, command=generate_command("seats", "x", next(numbers), -1))
+        lines += [f"at {instant_text(step.at_us)}", act_to_text(act)]
+    lines.append(f"at {instant_text(plan.end_us)}")
+    options = attrs.evolve(plan.settings.options, machine="seats")
+    return StoryScript(attrs.evolve(plan.settings, options=options), tuple(lines), is_timed=True)
