@@ -9,6 +9,8 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, SURVIVED, VIOLATES
 from raftviz.teaching.write_raft.rule_file import WrittenRule, changed_rules
+from raftviz.tools.search.results import SearchFinding, SearchProgress
+from raftviz.tools.search.search_process import SearchFailed
 from raftviz.ui.base.activities import Activities
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.background_job import BackgroundJob, Begin, Computation
@@ -33,6 +35,8 @@ class AttackOutcome:
     is_earlier: bool = False
     is_repair: bool = False
     """Whether the function has survived an attack that beat an earlier version of it."""
+    is_final: bool = True
+    """False if the function has survived the stored attacks, but not all random runs yet."""
 
 
 def _start_process(request: "RuleRequest") -> Computation:
@@ -56,8 +60,8 @@ class Attacks(QObject):
         self.stage = AttackStage(context, self)
         self.is_in_old_assignment: Callable[[str], bool] = lambda _rule: False
         """Returns whether the student's homework grades a rule without attacks."""
-        self.asked = ""
-        """The rule that the student has attacked last, or ``STORM``."""
+        self.subject = ""
+        """The rule whose outcome the student looks at, or ``STORM``."""
         self._text = self._file_name = ""
         self._rules: dict[str, WrittenRule] = {}
         self._outcomes: dict[str, AttackOutcome] = {}
@@ -71,6 +75,7 @@ class Attacks(QObject):
         self._running: dict[BackgroundJob, tuple[str, RuleRequest]] = {}
         for job in (self._watched, self._quiet):
             job.setParent(self)
+            job.progressed.connect(partial(self._take_progress, job))
             job.ended.connect(partial(self._end, job))
         context.get(Activities).add_part(self.judge_typed_code)
 
@@ -82,14 +87,14 @@ class Attacks(QObject):
 
     @property
     def results(self) -> "dict[str, RuleResult]":
-        """The verdicts on the present code, by rule. They're the ones that count for lessons and homework."""
+        """The final verdicts on the present code, by rule. They're the ones that count for lessons and homework."""
         from raftviz.teaching.write_raft.rule_search import RuleResult
 
         results = {}
         for name, rule in self._rules.items():
             if not rule.is_written:
                 results[name] = RuleResult(name, ERROR, line=rule.line, message=NOT_WRITTEN)
-            elif result := self._without_attacks.get(name) or self._present_result(name):
+            elif result := self._without_attacks.get(name) or self._final_result(name):
                 results[name] = result
         return results
 
@@ -111,6 +116,10 @@ class Attacks(QObject):
     def _present_result(self, rule: str) -> "RuleResult | None":
         outcome = self._outcomes.get(rule)
         return None if outcome is None or outcome.is_earlier else outcome.result
+
+    def _final_result(self, rule: str) -> "RuleResult | None":
+        result = self._present_result(rule)
+        return result if result and self._outcomes[rule].is_final else None
 
     # Follow the student's file
 
@@ -159,32 +168,40 @@ class Attacks(QObject):
 
     # Attack
 
+    def look_at(self, rule: str) -> None:
+        """Make another exercise the ``subject``, and let the stage rest on the end of its run."""
+        self.subject, outcome = rule, self._outcomes.get(rule)
+        self.stage.rest_on(outcome.result.run if outcome else None)
+        self.judge_typed_code()
+
     def attack(self, rule: str) -> None:
         """Attack a function, and play the result. This replaces an attack that hasn't ended yet."""
         from raftviz.teaching.write_raft.rule_search import RuleResult
 
-        self.asked = rule
+        self.subject = rule
         self._typed.discard(rule)
         written, known = self._rules.get(rule), self._present_result(rule)
-        self._cancel(self._watched)
         if written is None or not written.is_written:
             line = written.line if written else 0
             result = RuleResult(rule, ERROR, line=line, message=NOT_WRITTEN)
             self._outcomes[rule] = AttackOutcome(result)
             self.stage.rest_on(None)
-        elif known and known.run:  # Attacks are repeatable.
+        elif known and known.run:  # The same code would meet the same attack.
             self.watch(rule)
         else:
-            if self.is_attacking(rule):
-                self._cancel(self._quiet)
-            self._begin(self._watched, rule)
+            self._begin_watched(rule)
         self._judge_next()
 
     def storm(self) -> None:
         """Run all of the student's functions through the storm, and play it."""
-        self.asked = STORM
-        self._begin(self._watched, STORM)
+        self.subject = STORM
+        self._begin_watched(STORM)
         self._judge_next()
+
+    def _begin_watched(self, name: str) -> None:
+        if self.is_attacking(name):
+            self._cancel(self._quiet)
+        self._begin(self._watched, name)
 
     def watch(self, rule: str) -> None:
         """Play the run of the last outcome of a function or of the ``STORM``, if there is one."""
@@ -214,7 +231,7 @@ class Attacks(QObject):
             name
             for name, rule in self._rules.items()
             if rule.is_written
-            and not (self._present_result(name) or name in self._typed or self.is_attacking(name))
+            and not (self._final_result(name) or name in self._typed or self.is_attacking(name))
         ]
 
     def _needs_second_verdict(self, rule: str) -> bool:
@@ -231,26 +248,40 @@ class Attacks(QObject):
                 self._begin(self._quiet, unjudged[0])
         self.changed.emit()
 
-    def _end(self, job: BackgroundJob, news: object) -> None:
+    def _take_progress(self, job: BackgroundJob, progress: SearchProgress) -> None:
+        """Reward a function as soon as it has survived the stored attacks. The random runs go on."""
+        from raftviz.teaching.write_raft.rule_search import result_of
+
+        name, request = self._running[job]
+        if progress.phase == SURVIVED and progress.best and not self._present_result(name):
+            self._keep(job, result_of(name, request.line, progress.best), is_final=False)
+            self.changed.emit()
+
+    def _end(self, job: BackgroundJob, news: SearchFinding | SearchFailed) -> None:
         from raftviz.teaching.write_raft.rule_search import result_of
 
         name, request = self._running.pop(job)
-        result = result_of(name, request.line, news)
+        result, known = result_of(name, request.line, news), self._present_result(name)
         if result.verdict == ERROR and request.text != self._text:
             self._begin(job, name, attacks=request.attacks)  # The error's line can have moved.
-            return
-        if not request.attacks:
+        elif not request.attacks:
             self._without_attacks[name] = result
+        elif known and known.verdict == result.verdict == SURVIVED:
+            result = attrs.evolve(result, run=known.run)  # It may still be playing.
+            self._outcomes[name] = attrs.evolve(self._outcomes[name], result=result, is_final=True)
         else:
-            self._keep(name, result)
-            if job is self._watched and result.run:
-                self.watch(name)
-            elif job is self._watched:
-                self.stage.rest_on(None)
+            self._keep(job, result)
         self._judge_next()
 
-    def _keep(self, name: str, result: "RuleResult") -> None:
+    def _keep(self, job: BackgroundJob, result: "RuleResult", *, is_final: bool = True) -> None:
+        name, run = result.name, result.run
+        # A quiet verdict only takes the stage if it replaces an outcome, as after a save in another editor.
+        is_awaited = name == self.subject and (job is self._watched or name in self._outcomes)
         is_repair = result.verdict == SURVIVED and name in self._won
-        self._outcomes[name] = AttackOutcome(result, is_repair=is_repair)
-        if result.run and result.run.is_harm:
-            self._won[name] = result.run.script
+        self._outcomes[name] = AttackOutcome(result, is_repair=is_repair, is_final=is_final)
+        if run and run.is_harm:
+            self._won[name] = run.script
+        if is_awaited and run and (job is self._watched or self.stage.is_shown):
+            self.watch(name)
+        elif is_awaited:
+            self.stage.rest_on(None)

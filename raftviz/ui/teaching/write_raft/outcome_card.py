@@ -7,7 +7,6 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.raft.addresses import names
 from raftviz.teaching.write_raft.attack_run import AttackRun, BlamedCall
 from raftviz.teaching.write_raft.exercises import (
     ERROR,
@@ -18,6 +17,7 @@ from raftviz.teaching.write_raft.exercises import (
     exercise_of,
 )
 from raftviz.teaching.write_raft.rule_search import RuleResult
+from raftviz.teaching.write_raft.value_text import NamedValues
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -36,9 +36,10 @@ UNWRITTEN = "Write the function first, and then attack it."
 REPAIRED, WITHSTOOD = "The attack that beat you fails now.", "Your function survived every attack."
 STILL_COUNTS = "Your assignment is graded without attacks, and your function passes its tests."
 ALL_SURVIVED = "All your functions have survived. Can they run a cluster together?"
-PROVES_LITTLE = (
-    "One run proves little: many broken Rafts get through this storm, too. When you write a whole "
-    "implementation, raftviz can check it rule by rule, here or with “raftviz check” in a terminal."
+SO_FAR = "raftviz is still trying it in random runs."
+WHOLE_RAFT = (
+    "When you write a whole implementation, raftviz can check it rule by rule, here or with "
+    "“raftviz check” in a terminal."
 )
 
 _CHECK_GUIDE = "check-your-raft"
@@ -61,7 +62,6 @@ class OutcomeCard(QWidget):
         self._context, self._attacks, self._stage = context, attacks, attacks.stage
         self._theme = LIGHT
         self._rule = ""
-        self._is_storm = False
         self._hinted: set[str] = set()
         self._opened_call: BlamedCall | None = None
         """The call for which the student has clicked *Show where*."""
@@ -74,10 +74,8 @@ class OutcomeCard(QWidget):
     def show_exercise(self, rule: str) -> None:
         """Show the outcome of an exercise, and let the stage rest on the end of its run."""
         if rule != self._rule:
-            self._rule, self._is_storm = rule, False
-            self._attacks.judge_typed_code()
-            outcome = self._attacks.outcome_of(rule)
-            self._stage.rest_on(outcome.result.run if outcome else None)
+            self._rule = rule
+            self._attacks.look_at(rule)
         self.refresh()
 
     def set_theme(self, theme: Theme) -> None:
@@ -86,13 +84,16 @@ class OutcomeCard(QWidget):
         self.refresh()
 
     @property
+    def _is_storm(self) -> bool:
+        return self._attacks.subject == STORM
+
+    @property
     def _subject(self) -> str:
         return STORM if self._is_storm else self._rule
 
     def refresh(self) -> None:
         """Show the present outcome."""
         attacks, rule = self._attacks, self._rule
-        self._is_storm = attacks.asked == STORM and (self._is_storm or attacks.is_attacking(STORM))
         outcome = attacks.outcome_of(self._subject)
         shown = (
             self._subject,
@@ -123,7 +124,8 @@ class OutcomeCard(QWidget):
 
     def _parts(self, outcome: AttackOutcome | None) -> Iterator[QWidget]:
         busy = STORMING if self._is_storm else ATTACKING
-        if self._attacks.is_attacking(self._subject):
+        is_rewarded = outcome is not None and not (outcome.is_final or outcome.is_earlier)
+        if self._attacks.is_attacking(self._subject) and not is_rewarded:
             yield _verdict(busy)
         elif outcome is None:
             return
@@ -149,7 +151,7 @@ class OutcomeCard(QWidget):
         yield _verdict(_failure_text(result), "broken" if is_present else "")
         if result.arguments:
             yield _named("arguments", _code(_argument_lines(result.arguments)))
-        if result.verdict == ERROR and result.line and is_present:
+        if _has_line(result) and is_present:
             show_line = partial(self.line_wanted.emit, result.line)
             tip = "Put the cursor on this line."
             buttons.append(small_button("show-line", f"Go to line {result.line}", show_line, tip))
@@ -157,9 +159,10 @@ class OutcomeCard(QWidget):
             tip = "Go to the call that caused this."
             buttons.append(small_button("show-where", "Show where", partial(self._blame, run), tip))
             if call is self._opened_call:
-                yield _named("call", text_label(f"{names([call.server])} called {call.rule} with"))
+                yield _named("call", text_label(f"{call.server_name} called {call.rule} with"))
                 yield _named("arguments", _code(_argument_lines(call.arguments)))
                 yield _named("returned", text_label(f"You returned {call.returned}.", bold=True))
+                yield text_label(call.evidence, tone="muted")
             if self._is_storm:
                 title, leave = exercise_of(call.rule).title, partial(self._leave_storm, call.rule)
                 buttons.append(_primary("blamed-exercise", f"Fix {call.rule}", leave, title))
@@ -179,6 +182,8 @@ class OutcomeCard(QWidget):
         headline = REPAIRED if outcome.is_repair and run else WITHSTOOD
         text = f"{headline} {run.ending}" if run else headline
         yield _verdict(text, "" if outcome.is_earlier else "good")
+        if not (outcome.is_final or outcome.is_earlier):
+            yield text_label(SO_FAR, tone="muted")
         if self._attacks.can_storm:
             yield text_label(ALL_SURVIVED)
             tip = "Run all your functions through crashes and partitions."
@@ -195,7 +200,7 @@ class OutcomeCard(QWidget):
         result, check = outcome.result, self._context.actions["check-implementation"]
         text = result.run.ending if result.run else result.message
         yield _verdict(text, "" if outcome.is_earlier else "good")
-        yield _named("proves-little", text_label(PROVES_LITTLE))
+        yield text_label(WHOLE_RAFT)
         guide = partial(show_guides, self._context, _CHECK_GUIDE)
         yield FlowRow(
             _primary("check-after-storm", check.text(), check.trigger, check.statusTip()),
@@ -226,12 +231,16 @@ class OutcomeCard(QWidget):
         self.exercise_wanted.emit(rule)
 
 
+def _has_line(result: RuleResult) -> bool:
+    return result.verdict == ERROR and result.line > 0 and not result.is_wrong_example
+
+
 def _failure_text(result: RuleResult) -> str:
     text = with_full_stop(result.harm or result.message)
-    return f"Line {result.line}: {text}" if result.verdict == ERROR and result.line else text
+    return f"Line {result.line}: {text}" if _has_line(result) else text
 
 
-def _argument_lines(arguments: Sequence[tuple[str, str]]) -> str:
+def _argument_lines(arguments: NamedValues) -> str:
     return "\n".join(f"{name} = {value}" for name, value in arguments)
 
 
