@@ -42,6 +42,9 @@ UNTRIED, TRYING = "", "trying"
 MARKS = {UNTRIED: "○", TRYING: "…", VIOLATES: "✗", SURVIVED: "✓", ERROR: "✗", NOT_CHECKED: "?"}
 """The symbol for each result or state."""
 
+STORM = "storm"
+"""Takes the place of a rule's name for the run with all of a student's functions."""
+
 NOT_WRITTEN = "this rule hasn't been written yet"
 
 

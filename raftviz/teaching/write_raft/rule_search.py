@@ -19,12 +19,13 @@ from raftviz.teaching.write_raft.exercises import (
     EXERCISES,
     NOT_CHECKED,
     NOT_WRITTEN,
+    STORM,
     SURVIVED,
     VIOLATES,
     wrong_example,
 )
 from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, find_rules, load_rule
-from raftviz.teaching.write_raft.storm import STORM, run_storm
+from raftviz.teaching.write_raft.storm import run_storm
 from raftviz.teaching.write_raft.value_text import NamedValues, named_arguments
 from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.results import Search, SearchFinding, SearchProgress

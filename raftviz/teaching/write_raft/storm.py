@@ -12,9 +12,6 @@ from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript
 from raftviz.teaching.write_raft.blame import run_with_blame
 from raftviz.tools.search.verdict.story import StoryScript
 
-STORM = "storm"
-"""The name of the storm's result."""
-
 
 def run_storm(functions: OwnFunctions) -> AttackRun:
     """Return the run of the storm. This runs the student's code."""

@@ -11,6 +11,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.ui.base.activities import (
     Activities,
+    Activity,
     Resume,
 )
 from raftviz.ui.base.layout_names import EXPLORE, LESSON, PRESENTER
@@ -67,6 +68,8 @@ class Layouts(QObject):
         self._answer: Session | None = None
         self._arrangement.answer_shown.connect(self._show_answer)
         context.controller.state_changed.connect(self._follow_answer)
+        self._is_watching_attack = False
+        context.controller.state_changed.connect(self._follow_attack)
         self._arrangement.changed.connect(self._show_places)
         for signal in (
             self._lessons.changed,
@@ -191,6 +194,15 @@ class Layouts(QObject):
         if self._answer not in (None, self._window.context.controller.session):
             self._show_answer(None)
 
+    def _follow_attack(self) -> None:
+        """In *Write Raft*, the toolbar gives way while the student can only watch the stage."""
+        context = self._window.context
+        is_writing = context.get(Activities).current is Activity.EXERCISE
+        is_watching = is_writing and context.controller.session.spoilers.staging.hides_moves
+        if is_watching != self._is_watching_attack:
+            self._is_watching_attack = is_watching
+            self._show_places()
+
     @property
     def _shown_run(self) -> "LessonRun | None":
         """The run of the open lesson, unless an answer has the stage, to which its text would not fit."""
@@ -282,7 +294,8 @@ class Layouts(QObject):
         run, wide = self._shown_run, arrangement.wide
         has_run = self._has_stage and (run is None or run.lesson.has_cluster)
         is_covered = wide is not None and wide != PanelId.WHY and arrangement.covers_stage(wide)
-        window.toolbar.show_actions(has_cluster=(has_run or self._is_comparing) and not is_covered)
+        can_act = (has_run and not self._is_watching_attack) or self._is_comparing
+        window.toolbar.show_actions(has_cluster=can_act and not is_covered)
         self.fit()
         self._show_panels()
         self._let_esc_close_page()

@@ -7,7 +7,14 @@ from typing import TYPE_CHECKING
 import attrs
 from PySide6.QtCore import QObject, Signal
 
-from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, SURVIVED, VIOLATES
+from raftviz.teaching.write_raft.exercises import (
+    ERROR,
+    EXERCISES,
+    NOT_WRITTEN,
+    STORM,
+    SURVIVED,
+    VIOLATES,
+)
 from raftviz.teaching.write_raft.rule_file import WrittenRule, changed_rules
 from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.search_process import SearchFailed
@@ -22,9 +29,6 @@ if TYPE_CHECKING:
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
-
-STORM = "storm"
-"""Takes the place of a rule's name for the run with all of the student's functions."""
 
 
 @attrs.frozen
@@ -210,11 +214,16 @@ class Attacks(QObject):
             self.stage.play(outcome.result.run, is_storm=rule == STORM)
 
     def _request(self, name: str, *, attacks: bool) -> "RuleRequest":
+        from raftviz.teaching.write_raft.attack_list import stored_attacks
+        from raftviz.teaching.write_raft.attack_run import AttackScript
         from raftviz.teaching.write_raft.rule_search import RuleRequest, StormRequest
 
         if name == STORM:
             return StormRequest(self._text, self._file_name)
         line, won = self._rules[name].line, self._won.get(name)
+        if won is None and attacks and name in EXERCISES:
+            # A student who's right at once also gets to watch an attack fail.
+            won = AttackScript(stored_attacks(name)[0])
         return RuleRequest(self._text, self._file_name, name, line, attacks=attacks, won=won)
 
     def _begin(self, job: BackgroundJob, name: str, *, attacks: bool = True) -> None:

@@ -13,6 +13,7 @@ from raftviz.teaching.write_raft.exercises import (
     EXERCISES,
     NOT_CHECKED,
     NOT_WRITTEN,
+    STORM,
     SURVIVED,
     exercise_of,
 )
@@ -28,7 +29,7 @@ from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.help.opening import show_guides
 from raftviz.ui.panels.rules.excerpt import FigureExcerpt
-from raftviz.ui.teaching.write_raft.attacks import STORM, AttackOutcome, Attacks
+from raftviz.ui.teaching.write_raft.attacks import AttackOutcome, Attacks
 
 ATTACKING, STORMING = "raftviz is attacking your function…", "Your Raft is in the storm…"
 EARLIER = "Before your last edit:"
