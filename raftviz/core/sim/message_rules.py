@@ -19,7 +19,7 @@ from raftviz.raft.cluster import Cluster
 from raftviz.raft.follower import step_down
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse, ServerMessage
 from raftviz.raft.rules import RULES
-from raftviz.raft.server import Candidate, Follower, Leader, Server
+from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate, Server
 from raftviz.raft.transition import ELECTION, KEEP, Transition
 
 
@@ -67,7 +67,8 @@ def correct_rule(name: str) -> Callable[..., Any]:
     return MESSAGE_RULES.get(name) or getattr(RULES, name)
 
 
-_ROLES = {Follower: "follower", Candidate: "candidate", Leader: "leader"}
+_ROLES = {Follower: "follower", PreCandidate: "follower", Candidate: "candidate", Leader: "leader"}
+"""The roles of Figure 2. A server that only asks for pre-votes isn't a candidate yet."""
 
 _RESPONSES = (
     AppendEntriesResponse,

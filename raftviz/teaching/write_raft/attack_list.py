@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from raftviz.raft.variants import variant_named
+from raftviz.teaching.write_raft.timed_attacks import timed_attacks
 from raftviz.tools.search.verdict.stored import stored_verdicts
 from raftviz.tools.search.verdict.story import StoryScript
 
@@ -22,7 +23,7 @@ def stored_attacks(rule: str) -> list[StoryScript]:
     order = sorted(
         stories, key=lambda key: (key not in made_for_rule, stories[key].is_timed, len(key[1]))
     )
-    return [stories[key].with_own_clients() for key in order]
+    return [*timed_attacks(rule), *(stories[key].with_own_clients() for key in order)]
 
 
 def _stories_of_bugs() -> Iterator[tuple[tuple[str, ...], StoryScript]]:

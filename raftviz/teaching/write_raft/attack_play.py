@@ -28,10 +28,10 @@ from raftviz.core.sim.actions.possible_moves import next_command
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.host import Host
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.core.sim.units import duration_text
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import names
-from raftviz.raft.rules import RULES
 from raftviz.raft.state_machine import passenger_of
 from raftviz.raft.variants.variant import Replacement
 from raftviz.system.input_errors import ScriptError
@@ -82,7 +82,7 @@ class AttackPlay:
     def _call(self, rule: str, *arguments: Any) -> Any:
         result = self.functions[rule](*arguments)
         try:
-            expected = getattr(RULES, rule)(*arguments)
+            expected = correct_rule(rule)(*arguments)
         except Exception:  # noqa: BLE001 - an earlier wrong answer can cause any error
             return result
         if result == expected:

@@ -13,9 +13,9 @@ from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.scenario.syntax_tree import Scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import BranchLabel
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.core.sim.world import World
 from raftviz.raft.addresses import names
-from raftviz.raft.rules import RULES
 from raftviz.teaching.write_raft.value_text import NamedValues, named_arguments
 from raftviz.tools.search.counterexample_session import CORRECT, OWN
 from raftviz.tools.search.verdict.story import StoryScript
@@ -144,4 +144,4 @@ class _RecordedRule:
             for answer in self._answers.get(named_arguments(self._rule, arguments), ()):
                 if answer.arguments == arguments:
                     return answer.result
-        return getattr(RULES, self._rule)(*arguments)
+        return correct_rule(self._rule)(*arguments)

@@ -4,10 +4,10 @@ import inspect
 from collections.abc import Mapping, Sequence
 from functools import cache
 
+from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.rules import RULES
 from raftviz.raft.server import Leader, Server
 from raftviz.system.text_rules import elided
 
@@ -61,4 +61,4 @@ def call_text(rule: str, arguments: NamedValues) -> str:
 
 @cache
 def _parameters(rule: str) -> tuple[str, ...]:
-    return tuple(inspect.signature(getattr(RULES, rule)).parameters)
+    return tuple(inspect.signature(correct_rule(rule)).parameters)

@@ -46,9 +46,9 @@ def start(monkeypatch: pytest.MonkeyPatch) -> Iterator[Start]:
 
 def copies_of_all_rules() -> str:
     rules = "\n".join(
-        f"def {rule}(*arguments): return RULES.{rule}(*arguments)" for rule in EXERCISES
+        f"def {rule}(*arguments): return correct_rule({rule!r})(*arguments)" for rule in EXERCISES
     )
-    return f"from raftviz.raft.rules import RULES\n{rules}\n"
+    return f"from raftviz.core.sim.message_rules import correct_rule\n{rules}\n"
 
 
 def test_a_cluster_with_copies_of_the_correct_rules_behaves_like_a_correct_cluster(

@@ -12,6 +12,8 @@ import attrs
 from raftviz.core.explain.findings.receipts import receipts_at
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.links.reach import Mishap
+from raftviz.core.sim.server_cluster import with_rules
+from raftviz.raft.cluster import Cluster
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import rules_with
 from raftviz.raft.variants.variant import Replacement
@@ -108,7 +110,8 @@ def find_harm(
 def harms_with(own_rules: Mapping[str, Replacement]) -> Iterator[StoryScript | None]:
     """Yield the scripts in which functions that replace Raft's do harm. In between, regularly yield None."""
     searches: dict[tuple[int, bool], _HarmSearch] = {}
-    for limits in _ordered_passes(attrs.evolve(RULES, **own_rules)):
+    rules = with_rules(Cluster.of_size(_SIZES[0]), (), own_rules).rules
+    for limits in _ordered_passes(rules):
         if (cluster := (limits.servers, limits.has_pipeline)) not in searches:
             start = TrialRun.of_new_cluster(
                 (), limits.servers, has_pipeline=limits.has_pipeline, own_rules=own_rules
