@@ -152,12 +152,12 @@ class LogChoice:
         if self._pattern is not None:
             return (
                 f"{start} that match the “{self._pattern.title}” pattern. To see the lines while you edit the "
-                "pattern, open the app and choose Home › Build your own Raft › Import a log…"
+                "pattern, open the app and choose Home › Read logs from a real cluster › Import a log…"
             )
         return (
             f"{start} about Raft that raftviz recognizes. raftviz can read these logs: {known_programs()}. For "
             "any other program, describe its lines in a pattern. Use --pattern, or choose "
-            "Home › Build your own Raft › Import a log… in the app"
+            "Home › Read logs from a real cluster › Import a log… in the app"
         )
 
 

@@ -9,7 +9,7 @@ To add an exercise:
    none fits, add a function with plain parameters to ``message_rules.py``. Its name mustn't be one that a
    student's file could already use for a helper.
 2. Add an ``Exercise`` here, in the order of the course. Its task explains each parameter and whatever the
-   lessons don't teach. The answer belongs in its hint.
+   lessons don't teach. The answer belongs in its hint. Give it a short title in ``chapter.py``.
 3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, and some
    right ones to ``correct_solutions.py``.
 4. Run ``python -m tests.teaching.write_raft.measure_search --only NAME``. If finding a mistake takes more

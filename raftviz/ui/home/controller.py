@@ -13,6 +13,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.teaching.lessons.model.final_test_numbers import number_of_test
+from raftviz.teaching.write_raft.chapter import CHAPTER_NAME
 from raftviz.ui.base.activities import (
     Activities,
     Activity,
@@ -209,6 +210,7 @@ class HomeController(QObject):
         context, wanted = self._context, page.wanted
         wanted.command.connect(lambda id_: context.actions[id_].trigger())
         wanted.lesson.connect(self.open_lesson)
+        wanted.exercise.connect(self._lessons.lab.open_exercise)
         wanted.file.connect(context.get(SessionOpener).open_path)
         wanted.sheet.connect(self.show_sheet)
         wanted.tools.connect(lambda: self._filing.keep_before(self._open_cluster, tells=True))
@@ -292,13 +294,15 @@ class HomeController(QObject):
             self._controller.play()
 
     def open_lesson(self, name: str) -> None:
-        """Continue a lesson or a test where the student has left it."""
+        """Continue a lesson, a test or *Write Raft* where the student has left it."""
         from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
 
         lessons, run = self._lessons, self._lessons.active.student_run
         is_open = run is not None and name in (run.lesson.name, str(lessons.path))
         if run is not None and is_open and not run.is_finished:
             self.show_course()
+        elif name == CHAPTER_NAME:
+            lessons.open_last_chapter()
         elif number := number_of_test(name):
             open_final_test(self._context, number)
         else:

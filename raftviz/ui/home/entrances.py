@@ -43,20 +43,13 @@ ENTRANCES = {
             ),
         },
     ),
-    "build": Entrance(
-        "Build your own Raft",
-        "Write the rules yourself, or check your Go lab",
-        {
-            "Your code": ("check-implementation", "write-raft", "import-log"),
-            "Compare with real servers": ("new-live", "replace-lost"),
-        },
-    ),
     "logs": Entrance(
         "Read logs from a real cluster",
         "etcd, Consul, NATS, Kafka",
         {
             "Open log files": ("open-folder", "open", "paste-session", "import-log"),
             "Once the logs are open": ("what-happened",),
+            "Compare with real servers": ("new-live", "replace-lost"),
         },
     ),
 }  # fmt: skip

@@ -21,6 +21,7 @@ from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, FURTHER_T
 from raftviz.teaching.lessons.progress.course import (
     Course,
     CourseItem,
+    LastChapter,
     course_item,
     final_test_item,
 )
@@ -32,12 +33,12 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence, with_full_stop
 from raftviz.ui.help.opening import show_guides
-from raftviz.ui.home.course_sheet import CourseSheet, chapter_card, course_row
+from raftviz.ui.home.course_sheet import CourseSheet, chapter_card, course_row, last_chapter_card
 from raftviz.ui.home.entrances import LEARN, OWN_LESSONS, PRACTICE, TESTS
 from raftviz.ui.home.job_sheets import command_tile
 from raftviz.ui.home.pictures import CHAPTER_MOTIFS, MOTIFS, Motif
 from raftviz.ui.home.sheet import HomeRequests, HomeSheet, text_button
-from raftviz.ui.home.tiles import CourseProgress, Tile
+from raftviz.ui.home.tiles import CourseProgress, Tile, TileGrid
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.lessons.menus.final_tests import open_final_test
 from raftviz.ui.teaching.lessons.menus.students import Students
@@ -88,18 +89,20 @@ class LessonSheets:
             (FURTHER_TOPICS, FURTHER_TOPICS, _progress_text(chapters[FURTHER_TOPICS]) or further),
             (TESTS, "Test yourself", "Final test, bug of the week"),
         )
-        contents = chapters, following, entrances, word_scale()
+        last_chapter = course.last_chapter
+        contents = chapters, last_chapter, following, entrances, word_scale()
         if self._course_sheet is None or contents != self._course_contents:
             if self._course_sheet is not None:
                 self._course_sheet.deleteLater()
             self._course_contents = contents
-            self._course_sheet = self._build_course(chapters, following, entrances)
+            self._course_sheet = self._build_course(chapters, last_chapter, following, entrances)
             self._course_sheet.is_kept = True
         return self._course_sheet
 
     def _build_course(
         self,
         chapters: dict[str, list[CourseItem]],
+        last_chapter: LastChapter,
         following: CourseItem | None,
         entrances: Sequence[tuple[str, str, str]],
     ) -> HomeSheet:
@@ -114,6 +117,9 @@ class LessonSheets:
             for title, items in chapters.items()
             if title not in (*_TOPICS, BUG_HUNTS)
         ]
+        cards.append(
+            last_chapter_card(last_chapter, self._wanted, is_next=following == last_chapter)
+        )
         tiles = [
             Tile(id_, title, about, partial(self._wanted.sheet.emit, id_)).arrange()
             for id_, title, about in entrances
@@ -121,8 +127,7 @@ class LessonSheets:
         summary = partial(show_guides, self._context, SUMMARY_GUIDE)
         tiles.append(Tile(SUMMARY_GUIDE, "Summary", "Raft in ten pictures", summary).arrange())
         sheet = CourseSheet(*_COURSE, self._wanted, following)
-        sheet.add_section("", cards, narrowest=210, most=4)
-        sheet.column.setStretch(sheet.column.count() - 1, 1)
+        sheet.column.addWidget(TileGrid(cards, narrowest=210, most=len(cards), fills_row=True), 1)
         sheet.add_section("", tiles, narrowest=165, most=5)
         return sheet
 

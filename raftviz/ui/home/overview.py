@@ -43,7 +43,7 @@ _USUAL_WIDTH, _USUAL_HEIGHT = 1366, 768
 _LEAST_ZOOM, _MOST_ZOOM = 0.5, 1.4
 
 _WIDE_BUTTON_ZOOM = 0.9
-"""In a smaller window, *Start* is narrow, so that its links stay beside it."""
+"""In a smaller window, *Start* is compact."""
 
 _DETAILS_ZOOM = 0.7
 """In a smaller window, the entrances show only their pictures and titles."""
@@ -104,11 +104,17 @@ class Overview(HomeSheet):
         button.setObjectName("main")
         button.setAccessibleDescription(item.state)
         button.setProperty("primary", "true")
-        links = self._link(LEARN, "All lessons"), self._link(PRACTICE, "Practice")
+        chapter = course.last_chapter
+        write = partial(self._wanted.lesson.emit, chapter.name)
+        links = (
+            self._link(LEARN, "All lessons"),
+            self._link(PRACTICE, "Practice"),
+            text_button(chapter.name, chapter.title, write, "Write Raft's rules in Python."),
+        )
         for link in links:
             link.setProperty("accent", "true")
         counts = f"{_count(lessons, 'lesson')} finished\n{_count(challenges, 'challenge')} solved"
-        bar, count = CourseProgress(lessons, counts), note_label(counts)
+        bar, count = CourseProgress(lessons, counts), note_label(f"{counts}\n{chapter.state}")
         title, state = ElidedLabel(), note_label(f"Learn Raft · {item.state}")
         title.setFont(sized_font(CAPTION_PX, bold=True))
         title.show_text(item.numbered_title)
@@ -120,8 +126,9 @@ class Overview(HomeSheet):
         self._sizes |= {headline: HEADLINE_PX, invitation: CAPTION_PX, title: CAPTION_PX}
         self._sizes |= dict.fromkeys((state, count), NOTE_PX)
         self._sizes |= dict.fromkeys((button, *links), ROLE_PX)
-        side, buttons = QWidget(), FlowRow(button, *links, spacing=4)
-        parts = headline, invitation, None, state, title, 8, buttons, 14, bar, 4, count
+        side, start_row = QWidget(), row_layout(None, button, None)
+        buttons = start_row, 6, FlowRow(*links, spacing=4)
+        parts = headline, invitation, None, state, title, 8, *buttons, 8, bar, 4, count
         column_layout(side, None, None, *parts, None, None, margins=(4, 0, 0, 0), spacing=2)
         return side
 
@@ -147,8 +154,12 @@ class Overview(HomeSheet):
         self._unsaved.hide()
         label = [text_label("Recent:", tone="muted", wraps=False)] if recent else []
         name = f"Student: {shortened(student)}" if student else "Choose student…"
-        jobs = [self._link(id_, ENTRANCES[id_].title) for id_ in ("build", "logs")]
-        jobs.append(text_button("students", name, partial(wanted.command.emit, "students")))
+        check = partial(wanted.command.emit, "check-implementation")
+        jobs = [
+            text_button("check-implementation", "Check my implementation…", check),
+            self._link("logs", ENTRANCES["logs"].title),
+            text_button("students", name, partial(wanted.command.emit, "students")),
+        ]
         if preferences.lesson_folder:
             jobs.insert(0, self._link(OWN_LESSONS, "My lessons"))
         self._files = FlowRow(opening, *label, *recent, self._unsaved, spacing=10)

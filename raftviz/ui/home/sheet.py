@@ -28,6 +28,8 @@ class HomeRequests(QObject):
     """Emitted with the id of a command."""
     lesson = Signal(str)
     """Emitted with the name or the file of a lesson or a test."""
+    exercise = Signal(str)
+    """Emitted with the rule of an exercise in *Write Raft*."""
     file = Signal(str)
     sheet = Signal(str)
     """Emitted with the id of a sheet. The id of the overview is an empty text."""

@@ -93,14 +93,26 @@ class Tile(OptionButton):
 
 
 class TileGrid(QWidget):
-    """Places tiles in at most ``most`` columns, which are at least ``narrowest`` pixels wide at normal text size."""
+    """Places tiles in at most ``most`` columns, which are at least ``narrowest`` pixels wide at normal text size.
 
-    def __init__(self, tiles: Sequence[QWidget], narrowest: int = 280, most: int = 3) -> None:
+    With ``fills_row``, the last tile takes the rest of its row.
+    """
+
+    def __init__(
+        self,
+        tiles: Sequence[QWidget],
+        narrowest: int = 280,
+        most: int = 3,
+        *,
+        fills_row: bool = False,
+        gap: int = GAP,
+    ) -> None:
         super().__init__()
+        self._fills_row = fills_row
         self._tiles, self._narrowest, self._most, self._columns = tiles, narrowest, most, 0
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 0, 0, 0)
-        self._grid.setSpacing(GAP)
+        self._grid.setSpacing(gap)
         self._arrange(most)
 
     def _arrange(self, columns: int) -> None:
@@ -109,7 +121,9 @@ class TileGrid(QWidget):
         self._columns = columns
         for at, tile in enumerate(self._tiles):
             self._grid.removeWidget(tile)
-            self._grid.addWidget(tile, *divmod(at, columns))
+            row, column = divmod(at, columns)
+            span = columns - column if self._fills_row and tile is self._tiles[-1] else 1
+            self._grid.addWidget(tile, row, column, 1, span)
         for column in range(self._most):
             self._grid.setColumnStretch(column, int(column < columns))
 

@@ -10,6 +10,8 @@ from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.parser import read_lesson
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.write_raft.exercises import EXERCISES
+from raftviz.teaching.write_raft.solved import update_solved
 
 HEAD = """---
 title: A test
@@ -45,6 +47,11 @@ def watching(settings: str) -> str:
 def shipped_ids(name: str) -> LessonIds:
     """Return the ids of an included lesson, without its questions."""
     return next(glance.ids for glance in shipped_summaries() if glance.name == name)
+
+
+def solve_exercises(store: ProgressStore, *rules: str) -> None:
+    """Store that the student has solved these exercises of *Write Raft*, by default all of them."""
+    update_solved(store, lambda _rule: "code", dict.fromkeys(rules or EXERCISES, True))
 
 
 def complete_steps(progress: ProgressStore, name: str, count: int = 1) -> None:

@@ -19,7 +19,13 @@ from raftviz.teaching.lessons.progress.course import Course
 from raftviz.teaching.lessons.progress.place import LessonPlace
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
-from tests.teaching.lessons.sample_lessons import CRASH, HEAD, complete_steps, shipped_ids
+from tests.teaching.lessons.sample_lessons import (
+    CRASH,
+    HEAD,
+    complete_steps,
+    shipped_ids,
+    solve_exercises,
+)
 
 
 def suggested(store: ProgressStore, last_opened: object = "") -> tuple[str, int]:
@@ -97,14 +103,26 @@ def test_after_a_finished_hunt_the_cases_follow() -> None:
     assert suggested(store, find_lesson("late-copies")) == (names_in(CASES)[0], 0)
 
 
-def test_after_all_lessons_and_challenges_the_cases_follow() -> None:
+def test_write_raft_follows_the_last_lesson() -> None:
+    last = Course(ProgressStore()).lessons[-1].name
+    assert suggested(having_finished([last]), find_lesson(last)) == ("write-raft", 0)
+
+
+def test_a_lesson_that_was_left_out_comes_before_write_raft() -> None:
+    *_, entry, left_out, last = (item.name for item in Course(ProgressStore()).lessons)
+    assert suggested(having_finished([entry, last]), find_lesson(last)) == (left_out, 0)
+
+
+def test_after_all_lessons_exercises_and_challenges_the_cases_follow() -> None:
     course = Course(ProgressStore())
     store = having_finished(item.name for item in course.lessons + course.challenges)
+    solve_exercises(store)
     assert suggested(store, find_lesson(course.lessons[-1].name)) == (names_in(CASES)[0], 0)
 
 
 def test_nothing_is_suggested_if_only_hunts_are_left() -> None:
     store = having_finished(found.name for found in shipped_summaries() if found.part != BUG_HUNTS)
+    solve_exercises(store)
     assert Course(store).next_step("") is None
 
 

@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
 from raftviz.ui.home.tiles import CourseProgress
 from raftviz.ui.teaching.lessons.window.bars import LessonBar
-from tests.teaching.lessons.sample_lessons import complete_steps
+from tests.teaching.lessons.sample_lessons import complete_steps, solve_exercises
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.slow
@@ -86,6 +86,7 @@ def test_the_way_back_from_a_challenge_leads_to_the_course(person: Person) -> No
 def test_with_everything_finished_there_is_no_next_step(person: Person) -> None:
     for found in shipped_summaries():
         person.window.lessons.progress.store.step_done(found.name, FINISHED)
+    solve_exercises(person.window.lessons.progress.store)
     assert "main" not in person.home("learn")
 
 

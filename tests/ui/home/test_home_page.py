@@ -206,7 +206,7 @@ def test_an_unsaved_session_is_offered(person: Person, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("sheet", "tile"),
-    [("", "variants"), ("", "try-a-setting"), ("explore", "find"), ("build", "write-raft")],
+    [("", "variants"), ("", "try-a-setting"), ("explore", "find"), ("", "write-raft")],
 )
 def test_a_page_does_not_open_inside_the_last_lesson(person: Person, sheet: str, tile: str) -> None:
     assert person.window.lessons.open("three-split-votes")

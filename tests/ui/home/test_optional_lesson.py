@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.rounds.topics import TOPICS
 from raftviz.ui.home.tiles import CourseProgress
-from tests.teaching.lessons.sample_lessons import complete_steps
+from tests.teaching.lessons.sample_lessons import complete_steps, solve_exercises
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
@@ -65,7 +65,9 @@ def test_only_lesson_5_is_not_on_the_main_path():
     ],
 )
 def test_the_main_path_comes_first(finished, last, following):
-    assert suggested_after(finish(ProgressStore(), *finished), last) == following
+    store = finish(ProgressStore(), *finished)
+    solve_exercises(store)
+    assert suggested_after(store, last) == following
 
 
 @pytest.mark.parametrize(("last", "following"), [(OPTIONAL, 5), (BEFORE, 6)])

@@ -137,9 +137,7 @@ USES = {
     "class": Use(
         Activity.CLASS, tile("classes", "class-of-45-minutes"), open_class, command("next-part")
     ),
-    "exercise": Use(
-        Activity.EXERCISE, tile("build", "write-raft"), result("Command", "write-raft")
-    ),
+    "exercise": Use(Activity.EXERCISE, tile("", "write-raft"), result("Command", "write-raft")),
     "log files": Use(Activity.LOGS, in_turn(Person.home, open_logs), open_logs),
     "summary": page("learn", "ten-pictures", result("Guide", "ten-pictures")),
     "rules": page("", "variants", result("Command", "variants"), change_rule),

@@ -17,7 +17,7 @@ CHECK = "Two lines seem to say: "
 WRITE_A_PATTERN = (
     "raftviz is only guessing what these lines mean, so they can't prove anything. To check for Raft "
     "violations, write a pattern for your lines. Then use it with --pattern or in "
-    "Home › Build your own Raft › Import a log…"
+    "Home › Read logs from a real cluster › Import a log…"
 )
 
 DRAFT = "This draft matches the lines that have a term. Keep only the parts where that's the server's current term:"

@@ -6,7 +6,7 @@ The first frame shows these data, so this module reads only the outlines of the 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import chain, dropwhile
-from math import ceil
+from math import ceil, inf
 from pathlib import Path
 from typing import NamedTuple
 
@@ -38,6 +38,8 @@ from raftviz.teaching.lessons.parsing.outline import (
     shipped_summary,
 )
 from raftviz.teaching.lessons.progress.student_progress import LessonProgress, ProgressStore
+from raftviz.teaching.write_raft.chapter import CHAPTER_NAME, CHAPTER_TITLE, SHORT_TITLES
+from raftviz.teaching.write_raft.solved import solved_exercises
 
 
 class CourseItem(NamedTuple):
@@ -134,6 +136,15 @@ class CourseItem(NamedTuple):
         return bool(self.done or self.step) and not self.is_finished
 
 
+class LastChapter(CourseItem):
+    """*Write Raft* as a step of the course. Its steps are the exercises, by the names of their rules."""
+
+    @property
+    def state(self) -> str:
+        """The progress in words, such as “2 of 15 exercises solved”."""
+        return f"{self.done} of {counted(len(self.ids.steps), 'exercise')} solved"
+
+
 def course_item(
     store: ProgressStore,
     ids: LessonIds,
@@ -217,6 +228,15 @@ class Course:
         return [self._item(found) for found in self._shipped if found.is_challenge]
 
     @property
+    def last_chapter(self) -> LastChapter:
+        """*Write Raft*, with the exercises that the student has solved."""
+        ids = LessonIds(CHAPTER_NAME, steps=tuple(SHORT_TITLES))
+        progress = LessonProgress(solved_exercises(self._store).intersection(ids.steps))
+        return LastChapter(
+            CHAPTER_NAME, CHAPTER_TITLE, minutes=0, ids=ids, progress=progress, step=0
+        )
+
+    @property
     def chapters(self) -> dict[str, list[CourseItem]]:
         """The lessons and challenges, by their setting ``part``."""
         chapters: dict[str, list[CourseItem]] = {}
@@ -249,6 +269,7 @@ class Course:
         This is the lesson ``last_opened``, until the student reaches its end or ``is_leaving`` it.
         If the student has opened something else since, prefer a lesson that the student has begun.
         A lesson that the student has left out comes before a new one with a higher number.
+        *Write Raft* follows the last lesson.
         """
         last = self._item_of(last_opened)
         if last is not None and last.ids.name in self._unlisted:
@@ -258,17 +279,21 @@ class Course:
         name = last.ids.name if last else ""
         first = map(self._item, self._successors(name)) if last else self._begun()
         rest = sorted(self._shipped, key=lambda found: found.part == FURTHER_TOPICS)
-        wanted = chain(first, self.lessons, map(self._item, rest))
+        chapter = [self.last_chapter]
+        is_at_end = name in self._main[-1:]
+        required = chapter + self.lessons if is_at_end else self.lessons + chapter
+        wanted = chain(first, required, map(self._item, rest))
         left = (item for item in wanted if not item.is_finished and item.ids.name != name)
         return next(map(self._without_gap, left), None)
 
     def _without_gap(self, item: CourseItem) -> CourseItem:
         """Return the first lesson left out before a new ``item``. A student may enter the course anywhere."""
         since_entry = dropwhile(lambda lesson: not lesson.has_reached_end, self.lessons)
+        number = inf if isinstance(item, LastChapter) else item.number
         gaps = (
             lesson
             for lesson in since_entry
-            if lesson.number < item.number and not lesson.has_reached_end
+            if lesson.number < number and not lesson.has_reached_end
         )
         return item if item.is_begun else next(gaps, item)
 

@@ -13,6 +13,7 @@ from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.model.parts import part_label, part_with
 from raftviz.teaching.lessons.parsing.outline import lesson_numbers
+from raftviz.teaching.lessons.progress.course import LastChapter
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.base.activities import (
     LESSON_ACTIVITIES,
@@ -342,6 +343,8 @@ class LessonPanel(View):
         following = self.lessons.following()
         if following is None:
             self._show_course()
+        elif isinstance(following, LastChapter):
+            self.lessons.open_last_chapter()
         else:
             self.lessons.ask_to_open(following.name)
 

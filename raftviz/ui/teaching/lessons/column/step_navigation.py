@@ -15,7 +15,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QGridLayout, QProgressBar, QPushButton, QWidget
 
 from raftviz.teaching.lessons.model.blocks import MeasurementTask
-from raftviz.teaching.lessons.progress.course import CourseItem
+from raftviz.teaching.lessons.progress.course import CourseItem, LastChapter
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.task_result import only_plays
 from raftviz.ui.base.qt.hover import show_tooltip
@@ -175,6 +175,8 @@ class StepButtons(QWidget):
 def _text_for(following: CourseItem | None) -> str:
     if following is None:
         return ALL_LESSONS
+    if isinstance(following, LastChapter):
+        return f"Next: {following.title}"
     return "Next challenge ›" if following.is_challenge else f"Next lesson: {following.title}"
 
 

@@ -28,6 +28,7 @@ from raftviz.teaching.lessons.running.answers import result_of_test
 from raftviz.teaching.lessons.running.attention import needs_return_note
 from raftviz.teaching.lessons.running.folding import Folding
 from raftviz.teaching.lessons.running.hints import OfferedHint
+from raftviz.teaching.lessons.running.offered_exercises import offered_exercises
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.slider_goals import meets_goal
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -66,6 +67,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import (
     linked_label,
 )
 from raftviz.ui.teaching.lessons.cards.challenge_cards import MovesCard, wrong_rule_widgets
+from raftviz.ui.teaching.lessons.cards.exercise_offer import ExerciseOffer
 from raftviz.ui.teaching.lessons.cards.figure_lines import RanLinesCard
 from raftviz.ui.teaching.lessons.cards.fix_cards import fix_cards, slide_rules_card, trial_card
 from raftviz.ui.teaching.lessons.cards.mistake_cards import belief_cards, rule_after_tasks
@@ -354,6 +356,10 @@ class StepWidgets:
         if run.lesson.has_work and run.current.is_done:
             for task in run.current.step.all(WritingTask):
                 yield WritingLink(task, self.theme, self._lessons)
+        lessons = self._lessons
+        is_studying = lessons.is_in_course and not lessons.audience.is_enlarged
+        if is_studying and (rules := offered_exercises(run.lesson, run.number)):
+            yield ExerciseOffer(rules, lessons)
 
     def open_hints(self, run: LessonRun) -> list[OfferedHint]:
         """Return the hints for which the student has asked."""

@@ -354,6 +354,13 @@ class LessonController(QObject):
         """Resume a lesson. If the open session has unsaved changes, first save them in an automatic copy."""
         self._filing.keep_before(lambda: self.resume(name, step))
 
+    def open_last_chapter(self) -> None:
+        """Open *Write Raft* at the first exercise that the student hasn't solved."""
+        chapter = Course(self.progress.store).last_chapter
+        rules = chapter.ids.steps
+        unsolved = (rule for rule in rules if rule not in chapter.progress.steps)
+        self.lab.open_exercise(next(unsolved, rules[-1]))
+
     def replay_best(self, challenge: "Lesson") -> None:
         """Play the student's best solution inside its challenge. A begun attempt waits meanwhile."""
         from raftviz.files.session_file import SessionLoader
