@@ -112,6 +112,8 @@ class AssignmentItem:
     """Whether the assignment contains the text, so that the teacher can correct it."""
     is_page: bool = False
     """Whether the item is also on a web page. Then tasks give no points, and tests have fewer variants."""
+    has_attacks: bool = False
+    """Whether an exercise has to survive attacks, and not only its examples and random runs."""
 
     @property
     def is_personal_test(self) -> bool:
@@ -266,6 +268,10 @@ class Assignment:
         """The warning for students that only one of their files counts."""
         return PAGE_FILE_RULE if self.is_page else ONE_FILE_RULE
 
+    def grades_without_attacks(self, rule: str) -> bool:
+        """Return whether a rule earns points if it only passes its examples and random runs."""
+        return any(item.rule == rule and not item.has_attacks for item in self.items)
+
     def item(self, item_id: str) -> AssignmentItem | None:
         """Return the item with this id, or None."""
         return next((item for item in self.items if item.id == item_id), None)
@@ -358,6 +364,7 @@ def _checked_item(
         text_hash=_digest(slide.content),
         is_embedded=bool(item.source and slide.directives),
         is_page=plan.is_page,
+        has_attacks=plan.has_attacks and bool(item.rule),
     )
 
 

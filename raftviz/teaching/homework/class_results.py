@@ -90,7 +90,7 @@ class ClassResults:
 
     def add_check(self, code: RuleCode, result: RuleResult) -> None:
         """Store the result of a code's check."""
-        self._checks[code] = attrs.evolve(result, session="")
+        self._checks[code] = attrs.evolve(result, session="", run=None)
 
     def gradebook(
         self,

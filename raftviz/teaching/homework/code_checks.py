@@ -13,10 +13,11 @@ _FILE_NAME = "homework.py"
 
 
 class RuleCode(NamedTuple):
-    """The name of a rule, and a student's code that defines it."""
+    """The name of a rule, a student's code that defines it, and whether it has to survive attacks."""
 
     rule: str
     text: str
+    has_attacks: bool = False
 
 
 def checking_code(
@@ -33,7 +34,7 @@ def checking_code(
                 folder = tempfile.mkdtemp(dir=folders)
                 requests.append(
                     RuleRequest(
-                        code.text, _FILE_NAME, code.rule, line, folder=folder, attacks=False
+                        code.text, _FILE_NAME, code.rule, line, folder=folder, attacks=code.has_attacks
                     )
                 )
             else:
@@ -45,7 +46,7 @@ def checking_code(
                     continue
                 request, news = ended
                 result = result_of(request.rule, request.line, news)
-                yield RuleCode(request.rule, request.text), result
+                yield RuleCode(request.rule, request.text, request.attacks), result
 
 
 def _line_of(code: RuleCode) -> int:

@@ -83,7 +83,7 @@ def _former_counts(item: AssignmentItem, result: ItemScore, work: FormerWork) ->
 def codes_of(assignment: Assignment, submission: Submission) -> dict[str, RuleCode]:
     """Return the code that a student has written for exercises, by the ids of the items."""
     return {
-        item.id: RuleCode(item.rule, evidence.code)
+        item.id: RuleCode(item.rule, evidence.code, item.has_attacks)
         for item in assignment.items
         if item.rule and (evidence := submission.evidence.get(item.id)) and evidence.code
     }

@@ -269,6 +269,8 @@ class ClassPlan:
     """Identifies an assignment, even if its title changes. It can be empty."""
     is_page: bool = False
     """Whether students can also do the assignment on a web page. See ``homework/page_form.py``."""
+    has_attacks: bool = False
+    """Whether the code for exercises has to survive attacks, and not only examples and random runs."""
 
     @property
     def assignment_id(self) -> str:
@@ -278,7 +280,7 @@ class ClassPlan:
     def renamed(self, title: str) -> "ClassPlan":
         """Return the plan with another title. An assignment keeps its id."""
         own_id = self.assignment_id if self.has_points else self.id
-        return ClassPlan(title, self.slides, id=own_id, is_page=self.is_page)
+        return attrs.evolve(self, title=title, head="", id=own_id)
 
     @property
     def has_points(self) -> bool:
@@ -286,12 +288,23 @@ class ClassPlan:
         return any(slide.points for slide in self.slides)
 
     @property
+    def has_exercises(self) -> bool:
+        """Whether students get points for writing a rule."""
+        return any(slide.points and slide.activity.startswith("exercise:") for slide in self.slides)
+
+    def with_attacks_after(self, earlier: "ClassPlan | None") -> "ClassPlan":
+        """Return the plan with attacks on its exercises, unless an ``earlier`` version assigned some without."""
+        is_exempt = earlier is not None and earlier.has_exercises and not earlier.has_attacks
+        return attrs.evolve(self, has_attacks=self.has_exercises and not is_exempt)
+
+    @property
     def text(self) -> str:
         """The text of the file."""
         title = json.dumps(one_line(self.title), ensure_ascii=False)
         own_id = f"id: {self.id}\n" if self.id else ""
         form = "form: page\n" if self.is_page else ""
-        head = self.head or f"---\ntitle: {title}\n{own_id}{form}---"
+        attacks = "attacks: on\n" if self.has_attacks else ""
+        head = self.head or f"---\ntitle: {title}\n{own_id}{form}{attacks}---"
         return "\n\n".join((head, *self._paragraphs())) + "\n"
 
     def _paragraphs(self) -> Iterator[str]:
@@ -327,13 +340,15 @@ def read_plan(data: bytes) -> ClassPlan:
 
 
 def _plan(lines: Sequence[str]) -> ClassPlan:
-    head = FrontMatter(lines, ("id", "form"))
+    head = FrontMatter(lines, ("id", "form", "attacks"))
     if not _ID.fullmatch(own_id := head.words("id", "")):
         raise head.error(
             "“id” must be a single word of up to 80 letters, digits, and hyphens", "id"
         )
     if (form := head.words("form", "window").lower()) not in ("window", "page"):
         raise head.error("“form” must be “window” or “page”", "form")
+    if (attacks := head.words("attacks", "off").lower()) not in ("on", "off"):
+        raise head.error("“attacks” must be “on” or “off”", "attacks")
     starts = [*_slide_starts(lines, head.end)]
     if not 0 < len(starts) <= MAX_SLIDES:
         raise ScriptError(
@@ -353,7 +368,7 @@ def _plan(lines: Sequence[str]) -> ClassPlan:
         link = resolve_link(slide.lesson, slide.stops, slide.points, has_copy=has_copy)
         slides[at] = attrs.evolve(slide, directives=files, **link)
     return ClassPlan(
-        head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page"
+        head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page", attacks == "on"
     )
 
 

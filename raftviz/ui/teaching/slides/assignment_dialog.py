@@ -341,6 +341,7 @@ class AssignmentDialog(Dialog):
         own_id = old.assignment_id if is_same else secrets.token_hex(6)
         is_page = self.page.box.isChecked()
         plan = ClassPlan(self._title, tuple(self.slides), id=own_id, is_page=is_page)
+        plan = plan.with_attacks_after(old if is_same else None)
         earlier = old.slides if is_same else ()
         plan = self._packed(plan, earlier)
         for slide in plan.slides:
