@@ -34,7 +34,12 @@ def checking_code(
                 folder = tempfile.mkdtemp(dir=folders)
                 requests.append(
                     RuleRequest(
-                        code.text, _FILE_NAME, code.rule, line, folder=folder, attacks=code.has_attacks
+                        code.text,
+                        _FILE_NAME,
+                        code.rule,
+                        line,
+                        folder=folder,
+                        attacks=code.has_attacks,
                     )
                 )
             else:

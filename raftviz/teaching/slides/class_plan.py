@@ -368,7 +368,12 @@ def _plan(lines: Sequence[str]) -> ClassPlan:
         link = resolve_link(slide.lesson, slide.stops, slide.points, has_copy=has_copy)
         slides[at] = attrs.evolve(slide, directives=files, **link)
     return ClassPlan(
-        head.title, tuple(slides), "\n".join(lines[: head.end]), own_id, form == "page", attacks == "on"
+        head.title,
+        tuple(slides),
+        "\n".join(lines[: head.end]),
+        own_id,
+        form == "page",
+        attacks == "on",
     )
 
 

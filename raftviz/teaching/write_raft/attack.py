@@ -4,6 +4,7 @@ An attack only counts if the same moves are harmless with Raft's rule. All limit
 student's computer and a teacher's agree. This runs the student's code, so use it only in a protected process.
 """
 
+from collections import deque
 from collections.abc import Iterator
 from functools import cached_property
 from itertools import count, islice
@@ -29,16 +30,16 @@ from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.verdict.harm_search import harms_with
 from raftviz.tools.search.verdict.story import StoryScript
 
-FIRST_STEPS, LATER_STEPS = 300, 2000
-"""The steps of the search for new attacks, before and after the random runs."""
-
 _FURTHER_ATTACKS = 12
 """After a harm that no passenger notices, this many more attacks look for a passenger's loss."""
 
-_SUSPECTS = 12
-"""How many of the runs that differ from Raft's are continued in each way."""
+_SUSPECTS, _TAKEOVERS = 8, 4
+"""How many harmless runs of each kind are continued by waiting, and how many with a new leader."""
 
 _MEASURED = 4
+"""How many runs are compared with Raft's to measure a cost."""
+
+_SHRINKING_STEPS = 40
 
 
 class Attacker:
@@ -46,12 +47,13 @@ class Attacker:
 
     def __init__(self, rule: str, function: Replacement, won: AttackScript | None = None) -> None:
         self._functions, self._won = {rule: function}, won
-        self._stories = stored_attacks(rule)
+        self._attacks = stored_attacks(rule)
         self._search = harms_with(self._functions)
         self._suspects: list[AttackPlay] = []
         """The harmless runs in which the function answered differently from Raft."""
+        self._stalling: list[AttackPlay] = []
+        """The runs of attacks that aim at a cluster that's stuck."""
         self._waited: list[AttackPlay] = []
-        self._followed: set[int] = set()
         self.repelled: AttackRun | None = None
 
     def replay_attacks(self) -> AttackRun | None:
@@ -61,7 +63,13 @@ class Attacker:
             if self._is_proof(play):
                 return run_with_blame(play)
             self.repelled = None if play.is_harm else play.to_run()
-        found = self._stored_harm() or self._continued_harm(self._suspects)
+        found = (
+            self._stored_harm()
+            or self._harm_by_takeover(self._suspects)
+            or self._harm_by_waiting(
+                [*dict.fromkeys((*self._stalling[:_SUSPECTS], *self._suspects[:_SUSPECTS]))]
+            )
+        )
         return self._told(found) if found else None
 
     def search(self, steps: int) -> AttackRun | None:
@@ -73,10 +81,7 @@ class Attacker:
 
     def follow_up(self, seed: int) -> AttackRun | None:
         """Turn the random run with this seed, which violates a property, into harm if possible."""
-        if self._followed:
-            return None
-        self._followed.add(seed)
-        found = self._harm_after(random_story(seed, self._functions))
+        found = self._harm_after(_random_story(seed, self._functions))
         return self._told(found) if found else None
 
     @cached_property
@@ -87,7 +92,7 @@ class Attacker:
     @property
     def praise(self) -> str:
         """What to say about a function that has survived."""
-        return f"Your function survived {len(self._stories)} attacks. {self.cost}".rstrip()
+        return f"Your function survived {len(self._attacks)} attacks. {self.cost}".rstrip()
 
     def _play(self, script: AttackScript) -> AttackPlay:
         return AttackPlay(script, self._functions)
@@ -102,33 +107,41 @@ class Attacker:
         )
 
     def _stored_harm(self) -> AttackPlay | None:
-        rivals, last = None, len(self._stories)
-        for number, story in enumerate(self._stories):
+        rivals, last = None, len(self._attacks)
+        for number, attack in enumerate(self._attacks):
             if number > last:
                 break
-            play = self._play(AttackScript(story))
+            play = self._play(AttackScript(attack.story))
             if self._is_proof(play):
                 if play.harm and play.harm.kind is not HarmKind.TWO_LEADERS:
                     return play
                 rivals, last = rivals or play, min(last, number + _FURTHER_ATTACKS)
             elif play.answers:
                 self._suspects.append(play)
+            if attack.stalls and not play.is_harm and (play.answers or number < _FURTHER_ATTACKS):
+                self._stalling.append(play)
         return rivals
 
     def _harm_after(self, story: StoryScript) -> AttackPlay | None:
         play = self._play(AttackScript(story))
-        return play if self._is_proof(play) else self._continued_harm([play])
+        if self._is_proof(play):
+            return play
+        return self._harm_by_takeover([play]) or self._harm_by_waiting([play])
 
-    def _continued_harm(self, suspects: list[AttackPlay]) -> AttackPlay | None:
-        """Continue harmless runs: first with a new leader who sells a seat, and then by waiting."""
-        violating = [play for play in suspects if play.violations][: _SUSPECTS // 3]
+    def _harm_by_takeover(self, suspects: list[AttackPlay]) -> AttackPlay | None:
+        """Continue the runs that violate a property with a new leader who sells a seat."""
+        violating = [play for play in suspects if play.violations][:_TAKEOVERS]
         for script in (script for play in violating for script in _takeovers(play)):
             if self._is_proof(play := self._play(script)):
                 return play
-        for suspect in suspects[:_SUSPECTS]:
-            for script in _waits(suspect):
-                if self._is_proof(play := self._play(script)):
-                    return play
+        return None
+
+    def _harm_by_waiting(self, suspects: list[AttackPlay]) -> AttackPlay | None:
+        """Continue runs with the clock, until the passengers have their tickets or the cluster is stuck."""
+        for suspect in suspects:
+            if self._is_proof(play := self._play(_continued(suspect, waits=True))):
+                return play
+            if play.answers:
                 self._waited.append(play)
         return None
 
@@ -149,29 +162,22 @@ def _continued(play: AttackPlay, *moves: str, waits: bool = False) -> AttackScri
 def _takeovers(play: AttackPlay) -> Iterator[AttackScript]:
     """Yield the scripts in which each server in turn becomes the leader and sells a seat."""
     world = play.world
-    if play.script.story.is_timed:
-        return
+    clock = [acts.Whiteboard(is_on=True)] if play.script.story.is_timed else []
     for server in world.hosts:
         others = tuple(other for other in world.hosts if other != server)
         # A server in an old term needs one election to learn the current term.
         elect, copy = acts.Elect(server, others), acts.Copy(server, others)
         booking = acts.Request(next_command(world, "seats"), server, unused_client(world))
-        yield _continued(play, *map(act_to_text, (elect, elect, booking, copy, copy)))
+        yield _continued(play, *map(act_to_text, (*clock, elect, elect, booking, copy, copy)))
 
 
-def _waits(play: AttackPlay) -> Iterator[AttackScript]:
-    """Yield the scripts in which passengers wait after a run."""
-    yield _continued(play, waits=True)
-
-
-def random_story(seed: int, functions: OwnFunctions) -> StoryScript:
+def _random_story(seed: int, functions: OwnFunctions) -> StoryScript:
     """Return a short version of a random run that violates a property, with passengers as its clients."""
     goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, functions)
     plan = generate_run(seed, goal)
     assert plan is not None, "a seed must give the same run again"
     shrinker = Shrinker(plan, goal)
-    for _ in shrinker.shrinking():
-        pass
+    deque(islice(shrinker.shrinking(), _SHRINKING_STEPS), maxlen=0)
     plan, lines, numbers = shrinker.plan, [], count(1)
     for step in plan.steps:
         act = step.act
@@ -179,5 +185,7 @@ def random_story(seed: int, functions: OwnFunctions) -> StoryScript:
             act = attrs.evolve(act, command=generate_command("seats", "x", next(numbers), -1))
         lines += [f"at {instant_text(step.at_us)}", act_to_text(act)]
     lines.append(f"at {instant_text(plan.end_us)}")
+    repairs = acts.Heal(), *map(acts.Restart, range(1, plan.settings.servers + 1))
+    lines += map(act_to_text, repairs)
     options = attrs.evolve(plan.settings.options, machine="seats")
     return StoryScript(attrs.evolve(plan.settings, options=options), tuple(lines), is_timed=True)

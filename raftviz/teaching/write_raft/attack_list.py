@@ -1,36 +1,58 @@
-"""The attacks that every function faces: the stories of the stored bugs, and a few more."""
+"""The attacks that every function faces: the stories of the stored bugs, and a few that need a clock."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+
+import attrs
 
 from raftviz.raft.variants import variant_named
 from raftviz.teaching.write_raft.timed_attacks import timed_attacks
+from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdicts
 from raftviz.tools.search.verdict.story import StoryScript
 
 _BEYOND_FIGURE_2 = ("snapshot", "compact", "fail-apply")
 
+_PARTS: Mapping[str, tuple[str, ...]] = {
+    "state_after_seeing_term": ("adopts_term", "steps_down", "vote_in_term"),
+    "restarts_election_timer": ("timer_after_rejection", "timer_after_vote_request"),
+    "indexes_after_success_reply": ("match_index_after_success", "next_index_after_success"),
+}
+"""For an exercise that isn't a field of ``Rules``, the fields that make its decisions in Raft."""
 
-def stored_attacks(rule: str) -> list[StoryScript]:
+
+@attrs.frozen
+class StoredAttack:
+    """A story, and the rules that it was made for. If it ``stalls``, it aims at a cluster that's stuck."""
+
+    story: StoryScript
+    rules: frozenset[str]
+    stalls: bool
+
+
+def stored_attacks(rule: str) -> list[StoredAttack]:
     """Return the attacks, beginning with short ones that were made for this rule."""
-    stories: dict[tuple[str, tuple[str, ...]], StoryScript] = {}
-    made_for_rule = set()
-    for changed_rules, story in _stories_of_bugs():
-        if _keeps_promises(story):
-            key = story.setup(()), story.statements
-            stories[key] = story
-            if rule in changed_rules:
-                made_for_rule.add(key)
-    order = sorted(
-        stories, key=lambda key: (key not in made_for_rule, stories[key].is_timed, len(key[1]))
-    )
-    return [*timed_attacks(rule), *(stories[key].with_own_clients() for key in order)]
+    wanted = {rule, *_PARTS.get(rule, ())}
+
+    def rank(attack: StoredAttack) -> tuple[bool, bool, int]:
+        return wanted.isdisjoint(attack.rules), attack.story.is_timed, len(attack.story.statements)
+
+    unique: dict[object, StoredAttack] = {}
+    timed = (StoredAttack(story, frozenset({rule}), stalls=True) for story in timed_attacks(rule))
+    for attack in sorted((*timed, *_stories_of_bugs()), key=rank):
+        unique.setdefault((attack.story.setup(()), attack.story.statements), attack)
+    return [*unique.values()]
 
 
-def _stories_of_bugs() -> Iterator[tuple[tuple[str, ...], StoryScript]]:
+def _stories_of_bugs() -> Iterator[StoredAttack]:
     for (change,), verdict in stored_verdicts().items():
+        rules = frozenset(variant_named(change).changed_rules)
         for answer in verdict.answers:
-            if answer.story:
-                yield tuple(variant_named(change).changed_rules), StoryScript.of(answer.story)
+            if answer.story and _keeps_promises(story := StoryScript.of(answer.story)):
+                without_bug = attrs.evolve(
+                    story, settings=attrs.evolve(story.settings, variants=())
+                )
+                stalls = answer.safety is not Safety.UNSAFE
+                yield StoredAttack(without_bug.with_own_clients(), rules, stalls)
 
 
 def _keeps_promises(story: StoryScript) -> bool:

@@ -118,7 +118,7 @@ class AttackPlay:
         """Start the clock, send one more passenger, and wait for all tickets."""
         world = self.world
         booking = acts.Request(next_command(world, "seats"), None, unused_client(world))
-        clock = [] if self.script.story.is_timed else [acts.Whiteboard(is_on=False)]
+        clock = [acts.Whiteboard(is_on=False)] if world.network.is_whiteboard else []
         if self.script.books_again:
             self._play([*map(act_to_text, (*clock, booking))])
         wait = f"run {duration_text(max_election_us(world))}"

@@ -11,8 +11,15 @@ import attrs
 
 from raftviz.system.platforms.processes import Watchdog, crash_pipe, read_crash_pipe, report_crashes
 from raftviz.teaching.write_raft import own_rule
-from raftviz.teaching.write_raft.attack import FIRST_STEPS, LATER_STEPS, Attacker
-from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript, recording_of
+from raftviz.teaching.write_raft.attack import Attacker
+from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript
+from raftviz.teaching.write_raft.attack_search import (
+    RuleFailed,
+    RuleFinding,
+    RuleSearch,
+    finding_of_run,
+    search_with_attacks,
+)
 from raftviz.teaching.write_raft.confinement import confine_to
 from raftviz.teaching.write_raft.exercises import (
     ERROR,
@@ -28,7 +35,7 @@ from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, find_r
 from raftviz.teaching.write_raft.storm import run_storm
 from raftviz.teaching.write_raft.value_text import NamedValues, named_arguments
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import Search, SearchFinding, SearchProgress
+from raftviz.tools.search.results import SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.search_process import (
     PROCESS_LOST,
@@ -57,11 +64,6 @@ CRASHED = "this code crashes Python"
 VANISHED = "this code exits the program"
 TOO_MUCH_MEMORY = "this rule uses too much memory"
 
-NO_HARM = "No attack hurt a passenger, but your function isn't right yet."
-
-_FIRST_RUNS = 16
-"""After the attacks and this many random runs, a rule gets its first verdict."""
-
 _CONTROL_RUNS = 32
 
 _STARTED = "started;"
@@ -73,8 +75,6 @@ INTERNAL = "internal error in raftviz: "
 INTERRUPTED = (
     "the test process was killed or suspended, possibly because the computer ran out of memory"
 )
-
-RuleSearch = Generator[SearchProgress, None, SearchFinding | SearchFailed]
 
 
 @attrs.frozen
@@ -108,22 +108,6 @@ class StormRequest(RuleRequest):
     """A request to run all written functions of a file together through the storm."""
 
     rule: str = STORM
-
-
-@attrs.frozen
-class RuleFinding(SearchFinding):
-    """The result of the attacks. ``run`` is the harm, or else the attack ``won`` failing."""
-
-    run: AttackRun | None = None
-
-
-@attrs.frozen
-class RuleFailed(SearchFailed):
-    """An error in a call with these ``arguments``, or a wrong example with the attack ``won`` failing."""
-
-    arguments: NamedValues = ()
-    run: AttackRun | None = None
-    is_wrong_example: bool = False
 
 
 class RuleProcess(SearchProcess):
@@ -204,7 +188,9 @@ def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
     search = search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
     # The attacks keep the promises of the exercises, such as complete logs. Other rules have none.
     if request.attacks and name in EXERCISES:
-        return (yield from _attack(Attacker(name, rule, request.won), search, wrong, line))
+        return (
+            yield from search_with_attacks(Attacker(name, rule, request.won), search, wrong, line)
+        )
     finding = yield from search
     if wrong and not finding.found:
         return RuleFailed(wrong, line, is_wrong_example=True)
@@ -230,64 +216,7 @@ def _storm(request: StormRequest, clock: own_rule.CallClock) -> RuleFinding:
         for rule in find_rules(request.text, request.file_name)
         if rule.is_written and rule.name in EXERCISES
     }
-    return _finding_of(run_storm(rules))
-
-
-def _attack(attacker: Attacker, search: Search, wrong: str, line: int) -> RuleSearch:
-    """Attack a rule, and then make the random runs of ``search``. ``wrong`` tells of a wrong example.
-
-    After the first runs, the ``best`` of each progress says that the rule has survived so far.
-    """
-    began_s = time.monotonic()
-    harm = attacker.replay_attacks() or attacker.search(FIRST_STEPS)
-    runs, finding = 0, None
-    while not (harm or finding):
-        try:
-            progress = next(search)
-        except StopIteration as end:
-            finding = end.value
-            continue
-        runs = progress.runs
-        if progress.best:
-            harm = attacker.follow_up(progress.best.seed)
-        elif runs >= _FIRST_RUNS and not wrong:
-            so_far = RuleFinding(
-                found=False,
-                variant=NO_VARIANT,
-                runs=runs,
-                says=attacker.praise,
-                run=attacker.repelled,
-            )
-            yield attrs.evolve(progress, phase=SURVIVED, best=so_far)
-        else:
-            yield progress
-    if finding and not finding.found and not wrong:
-        harm = attacker.search(LATER_STEPS)
-    if harm:
-        seconds = round(time.monotonic() - began_s, 3)
-        return attrs.evolve(_finding_of(harm), runs=runs, seconds=seconds)
-    assert finding is not None
-    if not (finding.found or wrong):
-        says = attacker.praise
-    else:
-        violation = finding.says if finding.found else ""
-        says = " ".join(filter(None, (NO_HARM, violation, wrong, attacker.cost)))
-    if wrong and not finding.found:
-        return RuleFailed(says, line, run=attacker.repelled, is_wrong_example=True)
-    return RuleFinding(**{**attrs.asdict(finding), "says": says}, run=attacker.repelled)
-
-
-def _finding_of(run: AttackRun) -> RuleFinding:
-    return RuleFinding(
-        found=run.is_harm,
-        variant=NO_VARIANT,
-        property=run.violated,
-        acts=run.actions,
-        servers=run.script.story.settings.servers,
-        session=recording_of(run) if run.is_harm else "",
-        says=run.ending,
-        run=run,
-    )
+    return finding_of_run(run_storm(rules))
 
 
 def _search_without_rule(request: RuleRequest) -> Iterator[SearchProgress]:
