@@ -6,7 +6,7 @@ only a few comparisons.
 
 import copy
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from functools import partial
 
 from raftviz.core.properties.assumptions import Blame
@@ -107,10 +107,11 @@ class Checker:
         other._detach(branch, names_causes=names_causes)  # noqa: SLF001 - an object of this class
         return other
 
-    def without_violations(self) -> "Checker":
-        """Return a checker with the same facts, which lists none of the violations so far."""
+    def without_violations(self, but: Collection[str] = ()) -> "Checker":
+        """Return a checker with the same facts, which only lists the violations of the properties ``but``."""
         other = copy.copy(self)
         other._forget_violations()  # noqa: SLF001 - an object of this class
+        other.violations += (found for found in self.violations if found.property.name in but)
         return other
 
     def _forget_violations(self) -> None:

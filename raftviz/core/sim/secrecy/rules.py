@@ -88,6 +88,8 @@ class Secrecy:
     """Whether the window shows only the ring, because the logs would answer a question."""
     hides_reasoning: bool = False
     """Whether servers show only what they did. Students try out rules, which must all look alike."""
+    hides_rafts_rules: bool = False
+    """Whether the student is writing the rules. Any explanation that argues from Raft's would give one away."""
 
     @property
     def hides_anything(self) -> bool:

@@ -30,6 +30,7 @@ from raftviz.ui.panels.rules.trace_html import (
 
 ANSWER_FIRST = "Answer the question first. The lines might reveal the answer."
 LATER = "The lines appear once this step no longer hides what they'd reveal."
+OWN_CODE = "The servers run your code here. Solve the exercise to see its lines of Figure 2."
 STEP_FIRST = "Press Step to see which lines of Figure 2 a server runs, with their values."
 PAUSE_FIRST = "Pause or step to see which lines of Figure 2 a server runs."
 
@@ -158,6 +159,8 @@ class TraceView(View):
 
 
 def _why_empty(moment: Moment, *, is_playing: bool) -> str:
+    if moment.secrecy.hides_rafts_rules:
+        return OWN_CODE
     if hides_trace(moment):
         return ANSWER_FIRST if moment.secrecy.hides_conclusions else LATER
     return PAUSE_FIRST if is_playing else STEP_FIRST

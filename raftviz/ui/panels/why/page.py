@@ -44,6 +44,7 @@ from raftviz.ui.stage.diagram.widgets.view import DiagramView
 from raftviz.ui.stage.offer_menu import take_or_choose
 
 ANSWER_FIRST = "Answer the question first. The explanation might reveal the answer."
+FIND_IT_YOURSELF = "An explanation would give away the rule. Go back and try Show where, or Hint."
 NO_EVENT = "Nothing has happened yet that explains this. Step forward or ask about something else."
 
 _MOST_SENTENCES, _MOST_CAUSES = 3, 2
@@ -267,6 +268,8 @@ class WhyPage(IndexedView[CausalityIndex]):
     def _read(self, moment: Moment) -> None:
         if moment.secrecy.hides_explanations:
             self._show_notice(ANSWER_FIRST)
+        elif moment.secrecy.hides_rafts_rules:
+            self._show_notice(FIND_IT_YOURSELF)
         elif self._context.is_panel_shown(PanelId.WHY):  # A slide can refuse the page.
             super()._read(moment)
 

@@ -384,7 +384,7 @@ class LogsView(PaintedArea):
         if not (state and state.is_whiteboard and has_buttons and not self._is_editing):
             return room
         if not self.is_in_lesson:
-            return room._replace(has_mishaps=True)
+            return room._replace(has_mishaps=not state.moment.staging.hides_moves)
         if self._step_needs_mishaps and MISHAP not in state.moment.permissions.forbidden:
             return room._replace(has_mishaps=True, most_links=0)
         return room

@@ -1,5 +1,6 @@
 """Turns the run of an attack into a story for the stage. This module needs no Qt."""
 
+from collections.abc import Collection
 from itertools import pairwise
 
 import attrs
@@ -8,11 +9,11 @@ from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.teaching.write_raft.attack_run import AttackRun, open_run
+from raftviz.tools.consequences.future import HARMS
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import SideStory, generated_caption
 
@@ -24,8 +25,8 @@ CALM = generated_caption("All is calm, and Ann has her seat.")
 _OPENING = "raftviz attacks. Every server runs your function."
 _STORM_OPENING = "A storm is coming. Every server runs your Raft."
 
-_TELLING: Details = frozenset({"bugs", "majorities"})
-"""The details that argue from Raft's rules, which the student has yet to find."""
+_TRIAL = NO_SECRETS.in_rule_trial(frozenset({"bugs", "majorities"}))
+"""Servers show only what they did, without the details that argue from Raft's rules."""
 
 _CALM_SCENARIO = """raft 2
 cluster 3 machine=seats no_op=off
@@ -39,8 +40,9 @@ copy S1 -> S2 S3
 
 def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
     """Return the story of a run, with a sentence for each move. It tells what servers do, but not why."""
-    secrecy = NO_SECRETS.in_rule_trial(_TELLING)
-    played = _watched(open_run(run), secrecy, is_harm=run.is_harm)
+    # The violations on the way to the harm would tell the rule that the student has broken.
+    harms = (*(harm.name for harm in HARMS), run.violated) if run.is_harm else ()
+    played = _watched(open_run(run), attrs.evolve(_TRIAL, hides_rafts_rules=True), harms)
     played.pace = max(1.0, played.length_s / (STORM_S if is_storm else ATTACK_S))
     return SideStory(played, _STORM_OPENING if is_storm else _OPENING, run.ending)
 
@@ -48,13 +50,18 @@ def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
 def calm_cluster() -> ContinuationSession:
     """Return a cluster in which a leader has sold one seat."""
     session = Session.of_scenario(parse_scenario(_CALM_SCENARIO))
-    played = _watched(session, NO_SECRETS.in_rule_trial(_TELLING), is_harm=False)
+    played = _watched(session, _TRIAL)
     played.finish(-1)
     return played
 
 
-def _watched(session: Session, secrecy: Secrecy, *, is_harm: bool) -> ContinuationSession:
-    """Return a whole run as scenes that the student can only watch. Each action begins a scene."""
+def _watched(
+    session: Session, secrecy: Secrecy, harms: Collection[str] = ()
+) -> ContinuationSession:
+    """Return a whole run as scenes that the student can only watch. Each action begins a scene.
+
+    The run only shows violations of the properties that ``harms`` names.
+    """
     session.go_to_end()
     branch, history = session.branch, session.history
     counts = sorted(branch.act_numbers(0, session.count))
@@ -68,8 +75,9 @@ def _watched(session: Session, secrecy: Secrecy, *, is_harm: bool) -> Continuati
         move_text(before, after, is_decisive=after is moments[-1])
         for before, after in pairwise(moments)
     ]
-    checker = session.checker if is_harm else session.checker.without_violations()
+    checker = session.checker.without_violations(but=harms)
     played = ContinuationSession(checker, stops, texts, secrecy)
+    played.harms += tuple(violation.property for violation in checker.violations)
     staging = attrs.evolve(WATCHED_STORY, withholds_rule=True)
     played.spoilers.staged = lambda: staging
     return played
