@@ -196,7 +196,8 @@ class _StoryTeller:
         template = "a client asks {server} how many seats are booked"
         if passenger := passenger_of(request.command):
             template = "{who} asks {server} for a seat"
-        return say(template, who=passenger, server=self._voice.names(*map(int, request.targets)))
+        asked = self._voice.names(*map(int, request.targets)) if request.targets else "the cluster"
+        return say(template, who=passenger, server=asked)
 
     def _message(self, act: acts.MessageAction) -> EventClause:
         voice, flight = self._voice, act.flight(self._before.state)

@@ -9,7 +9,9 @@ from raftviz.core.explain.moves.story_text import move_text
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.actions.types import Whiteboard
+from raftviz.core.sim.events import ActionPerformed
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.core.sim.staging import WATCHED_STORY
 from raftviz.teaching.write_raft.attack_run import AttackRun, open_run
@@ -64,11 +66,10 @@ def _watched(
     """
     session.go_to_end()
     branch, history = session.branch, session.history
-    counts = sorted(branch.act_numbers(0, session.count))
-    if history.network_at(branch, 1).is_whiteboard:
-        del counts[0]  # Stopping the clock is no move.
-    elif counts[:1] != [0]:
-        counts.insert(0, 0)
+    moves = (number for number in branch.act_numbers(0, session.count) if _is_move(branch[number]))
+    counts = sorted(moves)
+    if not history.network_at(branch, 1).is_whiteboard:
+        counts = sorted({0, *counts})  # The clock runs before the first action, too.
     stops = [*(Cursor(branch, count, branch.time_at(count)) for count in counts), session.cursor]
     moments = [Moment(history, branch, stop.count, int(stop.time_us)) for stop in stops]
     texts = [
@@ -81,3 +82,9 @@ def _watched(
     staging = attrs.evolve(WATCHED_STORY, withholds_rule=True)
     played.spoilers.staged = lambda: staging
     return played
+
+
+def _is_move(record: Record) -> bool:
+    """Return whether an event is an action, other than stopping or starting the clock."""
+    event = record.event
+    return isinstance(event, ActionPerformed) and not isinstance(event.act, Whiteboard)
