@@ -13,7 +13,8 @@ To add an exercise:
 3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, and some
    right ones to ``correct_solutions.py``.
 4. Run ``python -m tests.teaching.write_raft.measure_search --only NAME``. If finding a mistake takes more
-   than a few seconds, add actions that expose it to ``tools/search/random/goal_sequences.py``.
+   than a few seconds, add actions that expose it to ``tools/search/random/goal_sequences.py``. If it only
+   does harm under a lasting fault, write an attack in ``timed_attacks.py``.
 
 Run ``tests/teaching/write_raft`` and ``tests/cli/test_lab.py``.
 """

@@ -1,12 +1,12 @@
-"""Attacks for mistakes that only do harm under a lasting fault, which no stored bug's story has.
+"""Attacks for mistakes that need a lasting fault or exact timing, which no stored bug's story has.
 
-Random runs miss these mistakes, because they end every fault before they check for progress.
+Random runs miss most of these mistakes, because they end every fault before they check for progress.
 """
 
 from raftviz.core.scenario.parser import VERSION, parse_scenario
 from raftviz.tools.search.verdict.story import StoryScript
 
-_CLUSTER = f"raft {VERSION}\ncluster 3 disk=0 machine=seats\n"
+_CLUSTER = f"raft {VERSION}\ncluster 3 latency=10ms disk=0 skip_terms=off machine=seats\n"
 
 # S3 is missing Ann's booking, so it can't win. But it keeps asking before S2's timer runs out.
 _HOPELESS_CANDIDATE = (
@@ -39,19 +39,60 @@ _TERM_ONLY_IN_RESPONSES = (
     "run 100ms",
     "partition S1 | S2 S3",
     "timeout S2",
-    "run 100ms",
+    "run 15ms",
     "crash S2",
     "heal",
     "run 200ms",
 )
 
+# S2 and S3 have both voted for S1, and now one of them needs the other's vote.
+_SECOND_ELECTION = ("timeout S1", "run 100ms", "crash S1", "run 500ms")
+
+# S3 has missed many entries, so S2's repair takes longer than S3's election timeout.
+_LONG_REPAIR = (
+    "crash S3",
+    "timeout S1",
+    "run 100ms",
+    *(f"request book {passenger} to S1" for passenger in ("Ann", "Bob", "Cy", "Dan")),
+    "run 200ms",
+    "crash S1",
+    "latency 60ms",
+    "restart S3",
+    "timeout S2",
+    "run 600ms",
+)
+
+# A copy of S2's response about Ann's booking arrives when only S1 has Bob's.
+_LATE_DUPLICATE = (
+    "crash S3",
+    "timeout S1",
+    "run 45ms",
+    "request book Ann to S1",
+    "run 25ms",
+    "duplicate AppendEntriesResponse S2 -> S1",
+    "hold AppendEntriesResponse S2 -> S1",
+    "run 20ms",
+    "cut S1 -> S2",
+    "request book Bob to S1",
+    "run 15ms",
+    "release AppendEntriesResponse S2 -> S1",
+    "run 30ms",
+    "crash S1",
+    "restart S3",
+    "timeout S2",
+    "run 50ms",
+    "request book Cy to S2",
+    "run 100ms",
+)
+
 _BY_RULE = {
-    "restarts_election_timer": (_HOPELESS_CANDIDATE, _DEAF_LEADER),
-    "state_after_seeing_term": (_TERM_ONLY_IN_RESPONSES,),
+    "restarts_election_timer": (_HOPELESS_CANDIDATE, _DEAF_LEADER, _LONG_REPAIR),
+    "state_after_seeing_term": (_SECOND_ELECTION, _TERM_ONLY_IN_RESPONSES),
+    "indexes_after_success_reply": (_LATE_DUPLICATE,),
 }
 
 
 def timed_attacks(rule: str) -> list[StoryScript]:
-    """Return the attacks that were written for a rule. After each, a passenger may wait in vain."""
+    """Return the attacks that were written for a rule."""
     settings = parse_scenario(_CLUSTER).settings
     return [StoryScript(settings, moves, is_timed=True) for moves in _BY_RULE.get(rule, ())]
