@@ -21,6 +21,14 @@ ENOUGH_RUNS = 160
 HARMLESS = ("does_not_repeat_the_vote", "accepts_only_the_same_term", "ignores_the_match_index")
 """Mistakes that usually have no effect in the simulated cluster. The examples show them."""
 
+NEED_A_LASTING_FAULT = (
+    "ignores_the_term_of_responses",
+    "restarts_on_every_vote_request",
+    "restarts_only_after_a_yes",
+    "restarts_for_a_stale_leader",
+)
+"""Mistakes that random runs miss. The examples show them, and so does ``test_timed_attacks.py``."""
+
 LATE_MESSAGE = "always_deletes_the_end_of_the_log"
 """A mistake that has an effect if a message arrives late."""
 
@@ -52,7 +60,7 @@ def is_found(code: StudentCode, seeds: Iterable[int]) -> bool:
 @pytest.mark.long
 @pytest.mark.parametrize("mistake", TYPICAL_MISTAKES, ids=lambda mistake: mistake.name)
 def test_a_typical_mistake_is_found_in_a_few_runs(mistake: StudentCode) -> None:
-    if mistake.name in HARMLESS:
+    if mistake.name in (*HARMLESS, *NEED_A_LASTING_FAULT):
         assert wrong_example(mistake.rule, mistake.function)
     else:
         known = KNOWN_SEEDS.get(mistake.name, 0)

@@ -117,10 +117,11 @@ class TestLines:
         assert "S1 asks S2" in buttons["ask-pre-votes"].accessibleDescription()
 
 
-def test_a_line_has_an_exercise_only_for_its_own_code() -> None:
+def test_a_line_has_an_exercise_only_if_the_exercise_names_it() -> None:
     assert exercise_for(RULES["vote-once"]) == "may_vote"
     assert {exercise_for(rule) for rule in RULES.values()} <= {"", *EXERCISES}
-    assert not exercise_for(RULES["current-term"])
+    assert not exercise_for(RULES["last-applied"])
+    assert exercise_for(RULES["hear-leader"]) == "restarts_election_timer"
 
 
 @pytest.mark.parametrize(
