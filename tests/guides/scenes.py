@@ -273,7 +273,7 @@ def own_rule(window: MainWindow) -> QWidget:
     wrong = after.replace("raise NotImplementedError", "return True", 1)
     path.write_text(before + name + wrong, encoding="utf-8")
     window.preferences.add_own_code(str(path))
-    window.lab.open_file(path)
+    window.lab.files.open(path)
     wait_until(lambda: window.controller.session.playback.playing)
     go_to(window.controller.session, 600)
     window.controller.pause()

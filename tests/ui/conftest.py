@@ -1,10 +1,12 @@
 """Fixtures for the tests of the window."""
 
 from collections.abc import Iterator
+from functools import cache
 
 import pytest
 from PySide6.QtWidgets import QApplication, QWidget
 
+from raftviz.ui.teaching.write_raft import file_choice
 from tests.ui.user import SharedWindow
 
 
@@ -33,3 +35,12 @@ def shared_plots() -> Iterator[None]:
     for widget in QApplication.topLevelWidgets():
         if type(widget) is QWidget and widget.isHidden():
             widget.setProperty("shared", True)
+
+
+@pytest.fixture(autouse=True)
+def empty_documents(
+    tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Keep the files that students type in *Write Raft* out of the user's documents."""
+    folder = cache(lambda: tmp_path_factory.mktemp("documents"))
+    monkeypatch.setattr(file_choice, "documents_folder", folder)

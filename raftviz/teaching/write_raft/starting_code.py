@@ -6,7 +6,7 @@ import inspect
 import re
 import sys
 from collections.abc import Iterator
-from textwrap import indent, wrap
+from textwrap import fill, indent, wrap
 
 from raftviz.core.reference.source_code import source_of
 from raftviz.core.sim.message_rules import correct_rule
@@ -24,6 +24,19 @@ from raftviz.teaching.write_raft.exercises import (
 )
 
 _WIDTH = 88
+
+_LOG_HELP = (
+    ("log.last_index", "the last entry's index, or 0 if the log is empty"),
+    ("log.last_term", "the last entry's term, or 0 if the log is empty"),
+    ("log.term_at(index)", "that entry's term, or None if it's missing. At index 0, it's 0."),
+    ("log[index]", "that entry, or an IndexError. The first index is 1."),
+    ("for entry in log:", "each entry has entry.index and entry.term"),
+)
+_NEW_LOG_HELP = (
+    ("log.append(entries)", "a new log with this tuple of entries added at the end"),
+    ("log.truncate_from(index)", "a new log without this entry and all later ones"),
+)
+"""Code that works with a ``Log``, and what it gives. The tasks explain the attributes of other types."""
 
 _HEADER = '''"""Write Raft's rules yourself.
 
@@ -43,21 +56,10 @@ A rule's result must depend only on its arguments. Don't modify them, and don't 
 state between calls. You won't see anything a rule prints, so to inspect a value, raise
 an exception that contains it. For example: raise ValueError(log)
 
-Servers are numbered 1, 2, 3, and so on. Terms and log indexes also start at 1. A log
-has these attributes and methods:
+Servers are numbered 1, 2, 3, and so on. Terms and log indexes also start at 1. You
+can use these attributes and methods of logs and their entries:
 
-    log.last_index            the index of the last entry, or 0 if the log is empty
-    log.last_term             the term of the last entry, or 0 if the log is empty
-    log[index]                the entry at this index; raises IndexError if it's missing
-    log.term_at(index)        the term of the entry at this index, or None if there's
-                              no such entry. The term at index 0 is 0.
-    log.append(entries)       returns a new log with these entries added at the end.
-                              entries is a tuple.
-    log.truncate_from(index)  returns a new log with the entry at this index and all
-                              later entries removed
-    for entry in log: ...     loops over the entries
-
-Each entry has the attributes entry.index and entry.term.
+{members}
 
 Log() is an empty log. Log.of_terms(1, 1, 2) is a log with three entries: two from
 term 1, followed by one from term 2.
@@ -73,12 +75,28 @@ def starting_file(name: str) -> str:
     shown = quote(name) if is_simple else "FILE"
     # The path of the app can contain backslashes, which are special in a docstring.
     command = program().replace("\\", "/")
-    parts = [_HEADER.format(program=command, name=shown, imports=_imports())]
+    parts = [_HEADER.format(program=command, name=shown, members=_members(), imports=_imports())]
     parts += [
         f"\n# {number}. {exercise.title}\n\n\n{starting_function(exercise)}"
         for number, exercise in enumerate(EXERCISES.values(), 1)
     ]
     return "\n".join(parts)
+
+
+def type_help(rule: str) -> tuple[tuple[str, str], ...]:
+    """Return code for the logs that a rule gets or returns, each piece with its meaning."""
+    parameters, _, result = signature_of(rule).partition("->")
+    if not re.search(r"\b(Log|Server)\b", parameters):
+        return ()
+    sample = "Log.of_terms(1, 1, 2)", "a log with three entries, from terms 1, 1 and 2"
+    return (sample, *_LOG_HELP, *(_NEW_LOG_HELP if "Log" in result else ()))
+
+
+def _members() -> str:
+    return "\n".join(
+        fill(meaning, _WIDTH, initial_indent=f"    {code:26}", subsequent_indent=" " * 30)
+        for code, meaning in (*_LOG_HELP, *_NEW_LOG_HELP)
+    )
 
 
 def starting_function(exercise: Exercise) -> str:

@@ -86,6 +86,13 @@ class StudentFile:
         """Return False if the file defines a rule without ``def``, as in ``quorum = has_majority``."""
         return rule not in self.rules or self.rules[rule].line == self.function(rule).line
 
+    def rule_at(self, line: int) -> str | None:
+        """Return the rule whose function contains a line, or None."""
+        for rule in filter(self.is_editable, self.rules):
+            if self.function(rule).line <= line <= self.function(rule).end:
+                return rule
+        return None
+
     def edit(self, rule: str, code: str) -> None:
         """Replace a rule's draft."""
         base = self.drafts[rule].base if rule in self.drafts else self.function(rule).body

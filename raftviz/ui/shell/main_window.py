@@ -141,7 +141,7 @@ class MainWindow(WindowParts):
         self.live = register(LiveController(context, self.filing))
         for create in extras_loader.parts("controller"):
             register(create(context))
-        self.lab = register(LabController(context, self.filing, self.opener))
+        self.lab = register(LabController(context, self.progress))
         self.lessons = register(LessonController(context, self.progress))
         self.students = register(Students(context, self.lessons))
         self.class_plans = register(ClassPlans(context))
@@ -237,7 +237,7 @@ class MainWindow(WindowParts):
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""
         self.lab.show()
-        self.lab.open_file(Path(file))
+        self.lab.files.open(Path(file))
 
     def _show_for_lesson(self, panels: tuple[str, ...], marked: "list[Picked]") -> None:
         """Show the panels that a lesson step needs, and highlight what the step mentions."""

@@ -31,7 +31,6 @@ from raftviz.ui.shell.command_table import COMMANDS
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.tools.live.controller import LiveController
 from tests.core.session.sample_runs import ELECTED, played
-from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.long
@@ -242,9 +241,6 @@ def panels(person: Person) -> Iterator[None]:
     yield
     trigger(person, "find")
     person.window.panels["rules"].view.searches.finding = FOUND
-    yield
-    person.window.filing.let_go()  # so that no question appears
-    person.window.lab.watch_result(recorded_result())
     yield
 
 

@@ -312,12 +312,6 @@ class SessionController(SessionSelector):
             # answer. So report the violation during playback.
             self._say_violation()
 
-    def play_to_violation(self) -> None:
-        """Play until a property is violated, even if this violation is already known."""
-        session = self.session
-        session.pauses_after = lambda _: session.is_violation(session.count - 1)
-        self.play()
-
     def travel(self, move: Callable[[], object]) -> None:
         """Pause, call ``move``, which goes to another time or branch, and update all panels.
 

@@ -128,12 +128,6 @@ class CompareView(QWidget):
             button.setProperty("small", "true")
         for command in ("last-difference", "next-difference"):
             row.addWidget(self._button(actions[command]))
-        leave = actions["leave-counterexample"]
-        back = self._button(leave)
-        back.setProperty("primary", "true")
-        back.setVisible(leave.isEnabled())
-        leave.enabledChanged.connect(back.setVisible)
-        row.addWidget(back)
         row.addWidget(self._button(actions["compare"]))
         return band
 

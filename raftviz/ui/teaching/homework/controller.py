@@ -54,6 +54,7 @@ class HomeworkController(QObject):
         self._lessons.changed.connect(self._ask_before_lesson)
         # The file can be closed only after it has been opened completely.
         self._lessons.lab.changed.connect(self._ask_before_code, Qt.ConnectionType.QueuedConnection)
+        self._lessons.lab.attacks.is_in_old_assignment = self._grades_without_attacks
         self._lessons.active.stakes = Stakes(
             homework_steps=lambda: self._counted_steps(self._own_lesson),
             steps_at_stake=lambda: self._steps_at_stake(self._own_lesson),
@@ -245,6 +246,10 @@ class HomeworkController(QObject):
             return self._is_lesson_unclaimed
         return self._is_shared or bool(self._counted_steps(lesson))
 
+    def _grades_without_attacks(self, rule: str) -> bool:
+        assignment = self._open_assignment()
+        return assignment is not None and assignment.grades_without_attacks(rule)
+
     def _ask_before_code(self) -> None:
         """Ask who has opened a file in *Write Raft*, because its code would replace the last student's."""
         lab, path = self._lessons.lab, self._lessons.lab.path
@@ -252,8 +257,9 @@ class HomeworkController(QObject):
             return
 
         def reopen() -> None:
-            if lab.is_own(path):
-                lab.open_file(path)
+            if path.is_file() and lab.files.is_own(path):
+                lab.files.open(path)
+            lab.open_usual_file()
 
         if self._is_shared or self._preferences.homework:
             lab.close_file()
@@ -327,10 +333,7 @@ class HomeworkController(QObject):
         student_id = self._lessons.progress.store.student_id()
         start = partial(self._filing.keep_before, partial(self._start_lesson, item))
         if item.kind is ItemKind.EXERCISE:
-            self._lessons.lab.show()
-            if (lab := self._lessons.lab).path is None and lab.last_file is not None:
-                lab.open_file(lab.last_file)
-            self._context.show_in_panel(PanelId.WRITE_RAFT, item.rule)
+            self._lessons.lab.open_exercise(item.rule)
         elif item.kind is not ItemKind.TEST:
             start()
         elif student_id:

@@ -1,1 +1,1 @@
-"""*Write Raft*: students write the rules of Raft in their own editor, and the window tries them."""
+"""*Write Raft*: students write Raft's rules in the window or in their own editor, and raftviz attacks them."""

@@ -2,7 +2,7 @@
 
 import re
 
-from PySide6.QtCore import QEvent, QMimeData, Qt, Signal
+from PySide6.QtCore import QEvent, QMimeData, QSize, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QTextCursor
 
 from raftviz.teaching.write_raft.function_text import INDENT
@@ -18,6 +18,7 @@ _TABS = (_Key.Key_Tab, _Key.Key_Backtab)
 _COMMAND = _Modifier.ControlModifier | _Modifier.AltModifier | _Modifier.MetaModifier
 _OWN_SHORTCUTS = (_Standard.Undo, _Standard.Redo, _Standard.Save)
 _ENDS_BLOCK = re.compile(r"\s*(return|raise|break|continue|pass)\b")
+_FEWEST_LINES, _USUAL_LINES = 7, 9
 
 KEYS_HELP = "Tab indents. To leave the editor, press Esc and then Tab."
 
@@ -69,6 +70,14 @@ class CodeEditor(NumberedTextEdit):
         if self.source != self._known:
             self._known = self.source
             self.edited.emit()
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return QSize(0, _FEWEST_LINES * self.fontMetrics().lineSpacing())
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        return QSize(0, _USUAL_LINES * self.fontMetrics().lineSpacing())
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

@@ -1,18 +1,8 @@
 """The commands for writing rules."""
 
 from raftviz.core.reference.panel_titles import PanelId, panel_title
-from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.command_type import WindowCommand, requires
+from raftviz.ui.base.session.command_type import WindowCommand
 from raftviz.ui.teaching.write_raft.controller import LabController
-
-
-@requires(
-    "You aren't watching a run where your code fails. To write Raft's rules yourself, choose "
-    "Home › Build your own Raft › Write Raft."
-)
-def _is_watching(context: AppContext) -> bool:
-    return context.get(LabController).is_watching
-
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
@@ -25,11 +15,5 @@ COMMANDS: tuple[WindowCommand, ...] = (
         "Find out which Raft rules your own program breaks. It can be a Go lab or any program that uses "
         "Maelstrom's protocol.",
         lambda c: c.get(LabController).ask_for_check(),
-    ),
-    WindowCommand(
-        "leave-counterexample", "Return to your cluster", "Lessons", ("Ctrl+Alt+Y",),
-        "Close the run where your code fails and go back to your own cluster.",
-        lambda c: c.get(LabController).go_back(), _is_watching,
-        says=lambda c: c.get(LabController).way_back_title,
     ),
 )  # fmt: skip

@@ -1,149 +1,259 @@
-"""Opens the file in which a student writes rules, and tries the rules each time the file is saved.
+"""Opens the exercises of *Write Raft*, and passes the student's code on to everything that runs it."""
 
-raftviz runs only code from files that the user has confirmed as their own.
-"""
-
-from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, QStandardPaths, Signal
-from PySide6.QtWidgets import QFileDialog
+from PySide6.QtCore import QObject, Signal
 
 from raftviz import extras_loader
-from raftviz.core.compare.event_differences import ComparedBranch, Comparison
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.core.session.session import Session
-from raftviz.core.sim.units import ms
-from raftviz.teaching.write_raft.duel import read_duel
-from raftviz.teaching.write_raft.rule_file import (
-    RuleFileError,
-    WrittenRule,
-    changed_rules,
-    read_rules,
-)
-from raftviz.ui.base.activities import (
-    WRITE_RAFT,
-    Activities,
-    Activity,
-)
-from raftviz.ui.base.files.controller import DocumentController, nothing
+from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, VIOLATES
+from raftviz.teaching.write_raft.solved import solved_exercises, update_solved
+from raftviz.ui.base.activities import LESSON_ACTIVITIES, Activities, Activity, Suspension
 from raftviz.ui.base.files.editor import edit_file
-from raftviz.ui.base.files.session_opener import SessionOpener
-from raftviz.ui.base.files.trust import ask_to_run
-from raftviz.ui.base.qt.file_watcher import FileWatcher, version_of
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
-from raftviz.ui.base.widgets.save_dialog import SaveDialog
+from raftviz.ui.teaching.write_raft.attacks import Attacks
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
+from raftviz.ui.teaching.write_raft.file_choice import FileChoice
+from raftviz.ui.teaching.write_raft.file_keeper import FileKeeper
 
 if TYPE_CHECKING:
-    from raftviz.core.session.session import Session
     from raftviz.teaching.write_raft.rule_search import RuleResult
-    from raftviz.ui.teaching.write_raft.trials import RuleTrials
+    from raftviz.teaching.write_raft.student_file import StudentFile
 
 # Imports inside functions make the window open faster.
 # ruff: noqa: PLC0415
 
-Then = Callable[[], object]
-
-_KIND = "Python files (*.py)"
-
-_NAME = "my_raft.py"
-"""The suggested name of a new file."""
-
 
 class LabController(QObject):
-    """Follows the file with the student's rules, and stores their results."""
+    """Knows the shown exercise, the student's file, and the verdicts on its functions."""
 
     changed = Signal()
-    """Emitted when the file or the result of a rule has changed."""
+    """Emitted when the exercise, the file or a verdict has changed."""
 
-    def __init__(
-        self, context: AppContext, filing: DocumentController, opener: SessionOpener
-    ) -> None:
+    def __init__(self, context: AppContext, progress: ProgressStore) -> None:
         super().__init__(context.window)
-        self._context = context
-        self._controller = context.controller
-        self._filing = filing
-        self._opener = opener
+        self._context, self._progress = context, progress
         self._activities = context.get(Activities)
-        self.path: Path | None = None
-        """The student's file, or None. The user has confirmed that raftviz can run it."""
-        self.rules: dict[str, WrittenRule] = {}
-        """The rules that the student's file defines, by the name of the rule."""
-        self.fault = ""
-        """The reason why the file cannot be read, or an empty text."""
+        self.rule = ""
+        """The rule of the shown exercise, or an empty text until the student has a file."""
         self.editor_note = ""
-        """How to open the file without raftviz, from a click on *Edit* until the file is saved."""
+        """How to open the file without raftviz, until the student's own editor has saved it."""
+        self.attacks = Attacks(context, self)
         self.cluster = OwnRulesCluster(context, self)
         self.duels = DuelController(context, self.cluster, self)
+        self.files = FileChoice(context, progress, self._take, self.duels.begin)
+        self.keeper = FileKeeper(context, progress, self)
+        self.checks: extras_loader.CheckController | None = None
+        """Checks the user's own implementation. It is None until the user asks for a check."""
+        self._student = progress.student
+        self._origin: Suspension | None = None
+        self._bug: tuple[str, str] | None = None
+        """The rule and the variant that a lesson has asked for. It waits if the student has to sign in first."""
+        self.keeper.text_changed.connect(self._use_code)
+        self.keeper.changed.connect(self.changed)
+        self.attacks.changed.connect(self._store_verdicts)
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
-        self.checks: extras_loader.CheckController | None = None
-        """Checks the user's own implementation. It is None until the user asks for a check."""
-        self.is_others_code: Callable[[str], bool] = lambda _text: False
-        """Returns whether the text of a file is the work of another student on this computer."""
-        self._watched: Session | None = None
-        self._last_verdict: RuleResult | None = None
-        """The last result of the watched rule that the user has seen."""
-        self.changed.connect(self._tell_verdict)
-        self._origin = Activity.EXERCISE
-        """The activity in which the user has opened the last counterexample."""
-        self._trials: RuleTrials | None = None
-        self._preferred = ""
-        self._text = ""
-        self._version: object = None
-        self._file_watcher = FileWatcher(self)
-        self._file_watcher.changed.connect(self._read_if_saved)
+        self._activities.add_part(self.keeper.save)
 
     @property
-    def results(self) -> "Mapping[str, RuleResult]":
-        """The latest result of each rule in the student's file, by the name of the rule."""
-        return {} if self._trials is None else self._trials.results
+    def file(self) -> "StudentFile | None":
+        """The open file. The user has confirmed it, or it doesn't exist yet."""
+        return self.keeper.file
+
+    @property
+    def path(self) -> Path | None:
+        """The path of the open file."""
+        return self.file.path if self.file else None
 
     @property
     def text(self) -> str:
         """The text of the student's file to which ``results`` belong."""
-        return self._text
+        return self.file.text if self.file else ""
 
     @property
-    def runs(self) -> "Mapping[str, int]":
-        """The number of runs so far for each rule that is being tried, by the name of the rule."""
-        return {} if self._trials is None else self._trials.runs
+    def results(self) -> "Mapping[str, RuleResult]":
+        """The verdicts on the present code that count for lessons and homework, by rule."""
+        return self.attacks.results if self.file else {}
 
     @property
-    def last_file(self) -> Path | None:
-        """The file that the user opened last, if it still exists. Other students' files are skipped."""
-        known = (Path(name) for name in self._context.preferences.own_code)
-        return next((path for path in known if path.is_file() and self.is_own(path)), None)
+    def solved(self) -> frozenset[str]:
+        """The rules whose present code has survived its attacks."""
+        return solved_exercises(self._progress)
 
-    def is_own(self, path: Path) -> bool:
-        """Return False if another student on this computer has earned points with this file."""
-        try:
-            return not self.is_others_code(read_rules(path))
-        except RuleFileError:
-            return True  # Opening the file reports the error.
+    # Show an exercise
 
     def show(self) -> None:
-        """Begin *Write Raft*, and show its panel."""
-        self._activities.begin_exercise()
+        """Begin *Write Raft* with the student's file. From a lesson, offer the way back."""
+        activities = self._activities
+        left = activities.current
+        activities.begin_exercise()
+        if left is not Activity.EXERCISE:
+            self._origin = activities.last(left) if left in LESSON_ACTIVITIES else None
         self._context.show_panel(PanelId.WRITE_RAFT)
+        self.open_usual_file()
+        self.changed.emit()
 
-    def open_exercise(self, rule: str) -> None:
-        """Begin *Write Raft*, and show the exercise for a rule."""
+    def open_exercise(self, rule: str, variant: str = "") -> None:
+        """Show the exercise for a rule. With a variant, the student gets its bug to repair."""
+        self.close_check()
+        self.choose(rule)
+        self._bug = (rule, variant) if variant else None
         self.show()
-        self._context.show_in_panel(PanelId.WRITE_RAFT, rule)
+        if self.duels.cluster.is_shown:
+            self.duels.end()
+
+    def choose(self, rule: str) -> None:
+        """Switch to another exercise."""
+        self.keeper.save()
+        self.rule, self._bug = rule, None
+        self.changed.emit()
+
+    @property
+    def origin(self) -> Activity | None:
+        """The lesson or similar activity that the student came from, if they can still return to it."""
+        origin = self._origin
+        is_waiting = origin is not None and origin in self._activities.suspended
+        return origin.occupation.activity if origin and is_waiting else None
+
+    def go_back(self) -> None:
+        """Return to the ``origin``."""
+        if self._origin is not None and self.origin is not None:
+            self._bug = None
+            self._activities.return_to(self._origin)
+            self.changed.emit()  # The lesson hasn't seen the verdicts yet.
 
     def _raise_panel(self) -> None:
         """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
         self.close_check()
         self._context.arrangement.open(PanelId.WRITE_RAFT)
+
+    # Open and close the file
+
+    def open_usual_file(self) -> None:
+        """Open the student's own file, unless one is open or they would have to confirm it."""
+        if self.file is None and not self.files.needs_confirmation(path := self.files.usual_file):
+            self._take(path)
+        if self.file and self._bug:
+            self.keeper.add_bug(*self._bug)
+
+    def create_file(self, path: Path) -> None:
+        """Create a file with all exercises, and open it."""
+        from raftviz.teaching.write_raft.starting_code import starting_file
+
+        self._create(path, starting_file(path.name))
+
+    def save_copy(self, path: Path) -> None:
+        """Continue in a copy of the open file, with its drafts."""
+        if (old := self.file) and self._create(path, old.text):
+            for rule, draft in old.drafts.items():
+                self.keeper.edit(rule, draft.code)
+            self.keeper.save()
+
+    def _create(self, path: Path, text: str) -> bool:
+        try:
+            write_atomically(path, text.encode())
+        except OSError as error:
+            problem = f"Can't write {path.name}: {error.strerror or error}."
+            self._context.controller.show_status(problem)
+            return False
+        self._take(path.resolve())
+        return True
+
+    def _take(self, path: Path) -> None:
+        """Open a file that the user has confirmed."""
+        self.close_file()
+        self._student = self._progress.student
+        self.keeper.open(path)
+        if not self.rule:
+            unsolved = (rule for rule in EXERCISES if rule not in self.solved)
+            self.choose(next(unsolved, [*EXERCISES][-1]))
+
+    def close_file(self) -> None:
+        """Save and close the student's file, and forget its results."""
+        if self.file is not None:
+            self.keeper.close()
+            self.editor_note = ""
+            self.cluster.set_rules("", "", ())
+            self.attacks.forget()
+
+    def follow_student(self) -> None:
+        """If another student has taken over while the exercises are shown, open their file."""
+        if self._student != self._progress.student:
+            self._student = self._progress.student
+            if self._activities.current is Activity.EXERCISE:
+                self.open_usual_file()
+
+    def open_own_editor(self) -> None:
+        """Open the student's file in their own editor."""
+        self.keeper.create()
+        if self.path is not None and self.path.exists():
+            self.editor_note = edit_file(self.path)
+            self.changed.emit()
+
+    def let_go(self) -> None:
+        """Save the drafts and stop all processes, because the window closes."""
+        self.keeper.close()
+        self.attacks.stop()
+        self.cluster.stop()
+        self.duels.cluster.stop()
+        if self.checks is not None:
+            self.checks.let_go()
+
+    # Run the student's code
+
+    def _use_code(self, is_typed: bool) -> None:  # noqa: FBT001 - a slot
+        assert self.file is not None
+        file = self.file
+        self.attacks.set_code(file.text, file.path.name, file.rules.values(), is_typed=is_typed)
+        if not is_typed:
+            self.editor_note = ""
+            self._update_cluster()
+
+    def _update_cluster(self) -> None:
+        if file := self.file:
+            self.cluster.set_rules(file.text, file.path.name, tuple(file.rules.values()))
+
+    def save(self) -> None:
+        """Save at once, and let the student's cluster use the code. It never gets half-typed code."""
+        self.keeper.save()
+        self._update_cluster()
+
+    def attack(self) -> None:
+        """Attack the shown function, if the file has the code that the student sees."""
+        self.save()
+        if self.file and not self.file.fault and self.rule not in self.file.drafts:
+            self.attacks.attack(self.rule)
+
+    def _store_verdicts(self) -> None:
+        if self.text:
+            from raftviz.teaching.write_raft.fingerprint import fingerprint
+
+            failures = [
+                rule for rule, result in self.results.items() if result.verdict in (VIOLATES, ERROR)
+            ]
+            survived = dict.fromkeys(failures, False) | dict.fromkeys(self.attacks.survivors, True)
+            update_solved(self._progress, partial(fingerprint, self.text), survived)
+        self.changed.emit()
+
+    def show_cluster(self) -> None:
+        """Show a cluster that runs freely on the student's functions. If it's shown already, restart it."""
+        self.save()
+        (self.cluster.restart if self.cluster.is_shown else self.cluster.show)()
+
+    def offer_duel(self) -> None:
+        """Begin a duel with the shown function."""
+        self.save()
+        self.duels.offer(self.text, self.rule)
+
+    # Check a whole implementation
 
     def ask_for_check(self) -> None:
         """Ask which implementation of Raft to check."""
@@ -156,293 +266,3 @@ class LabController(QObject):
         """Stop checking an implementation, so that the panel shows the exercises."""
         if self.checks is not None:
             self.checks.close()
-
-    # Choose the file
-
-    # The argument ``then`` of these methods is a function to call when the file is open. By default,
-    # the window then shows the student's cluster.
-
-    def ask_new_file(self, then: Then | None = None) -> None:
-        """Ask for a file name, and create a file with all exercises."""
-        kinds = {_KIND: lambda path: self.create_file(path, then)}
-        SaveDialog(self._context.window, "New file", kinds).open(self._folder / _NAME)
-
-    def create_file(self, path: Path, then: Then | None = None) -> None:
-        """Create a file with all exercises, and open the file."""
-        from raftviz.teaching.write_raft.starting_code import starting_file
-
-        if self._write(path, starting_file(path.name).encode()):
-            self._take(path, then)
-
-    def ask_file(self, then: Then | None = None) -> None:
-        """Ask for a Python file, and open the file."""
-        dialog = QFileDialog(self._context.window, "Open file", str(self._folder), _KIND)
-        dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
-        dialog.fileSelected.connect(lambda name: self.open_file(Path(name), then))
-        self._context.open_dialog(dialog)
-
-    @property
-    def _folder(self) -> Path:
-        known = self._context.preferences.own_code
-        documents = QStandardPaths.StandardLocation.DocumentsLocation
-        return Path(known[0]).parent if known else Path(QStandardPaths.writableLocation(documents))
-
-    def open_file(self, path: Path, then: Then | None = None) -> None:
-        """Open a Python file.
-
-        If the user has not confirmed this file yet, first ask whether raftviz can run the file. For a
-        duel, always ask, because another student may have changed the file.
-        """
-        path, duel, window = path.resolve(), None, self._context.window
-        with suppress(RuleFileError):  # ``_take`` reports the error
-            duel = read_duel(read_rules(path)) if path.is_file() else None
-        if duel is not None:
-            what = "the code in this duel, which can do anything on your computer"
-            ask_to_run(
-                window, path.name, path, what, lambda: self.duels.begin(duel), "Run the code"
-            )
-        elif str(path) in self._context.preferences.own_code:
-            self._take(path, then)
-        else:
-            what = "this file now and every time you save it"
-            ask_to_run(window, path.name, path, what, lambda: self._take(path, then))
-
-    def _take(self, path: Path, then: Then | None) -> None:
-        """Open a file that the user has confirmed, and run its code."""
-        self.close_check()
-        self.path = path = path.resolve()
-        self._context.preferences.add_own_code(str(path))
-        self._text, self._version = "", None
-        self._read_if_saved()
-        if then is not None:
-            then()
-        elif self._filing.lesson_session is None:  # otherwise, keep the lesson open
-            self.cluster.show()
-
-    def close_file(self) -> None:
-        """Stop following the student's file, and forget its results."""
-        if self.path is not None:
-            self._try_rules("", ())
-            self._file_watcher.watch(None)
-            self.path, self.fault, self.editor_note = None, "", ""
-            self.changed.emit()
-
-    # Write and edit rules
-
-    def write_rule(self, rule: str, variant: str = "") -> None:
-        """Add the starting code of a rule to the student's file, and open the file in the editor.
-
-        With a variant, the starting code contains the bug of this variant. If the file already contains
-        the code, only open the editor. If there is no file yet, first ask for one.
-        """
-
-        def add() -> None:
-            self._add_rule(rule, variant)
-
-        if self.path is not None:
-            add()
-        elif self.last_file is not None:
-            self._take(self.last_file, add)
-        else:
-            self._ask(
-                "Which file do you want to write your code in?",
-                "You'll write Raft's rules in a Python file, using your own editor.",
-                ("new-file", "New file…", lambda: self.ask_new_file(add)),
-                ("open-file", "Open file…", lambda: self.ask_file(add)),
-                ("cancel", "Cancel", nothing),
-            )
-
-    def _add_rule(self, rule: str, variant: str) -> None:
-        from raftviz.teaching.write_raft.starting_code import with_starting_code
-
-        assert self.path is not None
-        try:
-            before = read_rules(self.path)
-        except RuleFileError as error:
-            self._controller.show_status(f"Couldn't add the rule: {error}.")
-            return
-        after = with_starting_code(before, rule, variant)
-        if after == before or self._write(self.path, after.encode()):
-            self._read_if_saved()
-            self.edit()
-
-    def edit(self) -> None:
-        """Open the student's file in the user's editor."""
-        if self.path is not None:
-            self.editor_note = edit_file(self.path)
-            self._controller.show_status(self.editor_note)
-            self.changed.emit()
-
-    def _write(self, path: Path, data: bytes) -> bool:
-        from raftviz.system.atomic_write import write_atomically
-
-        try:
-            write_atomically(path, data)
-        except OSError as error:
-            self._controller.show_status(f"Can't write {path.name}: {error.strerror or error}.")
-            return False
-        return True
-
-    # Read the file again after the user has saved it
-
-    @guarded
-    def _read_if_saved(self) -> None:
-        """If the file was saved since it was last read, read it and try its rules."""
-        from raftviz.teaching.write_raft.rule_file import RuleFileError, find_rules, read_rules
-
-        path = self.path
-        if path is None:
-            return
-        self._file_watcher.watch(path)
-        version = version_of(path)
-        if version == self._version and version is not None:
-            return
-        self._version, self.editor_note = version, ""
-        try:
-            text = read_rules(path)
-            rules = find_rules(text, path.name)
-        except RuleFileError as error:
-            self.fault = str(error)
-            self._stop_trials()
-            self.changed.emit()
-            return
-        self.fault = ""
-        self._try_rules(text, rules)
-
-    def _try_rules(self, text: str, rules: Iterable[WrittenRule]) -> None:
-        """Test the rules in the student's file that have changed, or whose test has not ended."""
-        from raftviz.ui.teaching.write_raft.trials import RuleTrials
-
-        if self._trials is None:
-            self._trials = RuleTrials(self)
-            self._trials.changed.connect(self.changed)
-        self.rules = {rule.name: rule for rule in rules}
-        unchanged = self.rules.keys() - changed_rules(self._text, text, self.rules)
-        self._text = text
-        assert self.path is not None
-        rules = tuple(self.rules.values())
-        self.cluster.set_rules(text, self.path.name, rules)
-        self._trials.prefer(self._preferred)
-        self._trials.begin(text, self.path.name, rules, unchanged)
-
-    def prefer(self, rule: str) -> None:
-        """Test this rule before the other rules, because the user has selected it."""
-        self._preferred = rule
-        if self._trials is not None:
-            self._trials.prefer(rule)
-
-    def _stop_trials(self) -> None:
-        if self._trials is not None:
-            self._trials.stop()
-
-    def let_go(self) -> None:
-        """Stop all processes, because the window closes."""
-        self._file_watcher.watch(None)
-        self._stop_trials()
-        self.cluster.stop()
-        self.duels.cluster.stop()
-        if self.checks is not None:
-            self.checks.let_go()
-
-    def offer_duel(self, rule: str) -> None:
-        """Begin a duel with a rule of the student's file."""
-        self.duels.offer(self._text, rule)
-
-    # Watch a counterexample
-
-    def watch(self, rule: str) -> None:
-        """Play the run in which a rule violates a property, beside the same run with the correct rule."""
-        result = self.results.get(rule)
-        if result is not None and result.session:
-            self.watch_result(result)
-
-    def watch_result(self, result: "RuleResult") -> None:
-        """Play the run of a result in the same way as ``watch``."""
-        from raftviz.files.trace_files import RecordingOpening
-
-        self._last_verdict = result
-        opening = RecordingOpening(result.name, result.session)
-        self._filing.keep_before(
-            lambda: self._opener.read(
-                opening,
-                "the counterexample",
-                lambda: self._show_counterexample(opening.session),
-            )
-        )
-
-    def _show_counterexample(self, session: "Session") -> None:
-        from raftviz.files.session_file import SessionFile
-
-        _compare_before_divergence(session)
-        if not self.is_watching:
-            is_in_lesson = self._filing.lesson_session is not None
-            self._origin = self._activities.current if is_in_lesson else Activity.EXERCISE
-        self._watched = session
-        with self._activities.within(WRITE_RAFT):
-            # The first Esc closes the comparison, and the next Esc closes the run.
-            mode = Mode(self.way_back_title, lambda: self.is_watching, self.go_back)
-            self._context.modes.enter(mode, has_hint=True)
-            self._filing.take(SessionFile(session))
-        if self._is_in_lesson:
-            self._controller.comparing.way_back = self.go_back
-        self._context.update_actions()
-        self._controller.play_to_violation()
-
-    def _tell_verdict(self) -> None:
-        """If the watched rule has a new result, show it, because a comparison hides the panel."""
-        last = self._last_verdict
-        if last is None or not self.is_watching or last.name in self.runs:
-            return
-        result = self.results.get(last.name, last)
-        if (result.verdict, result.message) != (last.verdict, last.message):
-            self._last_verdict = result
-            self._controller.show_status(f"New result for {result.name}: {result.message}")
-
-    @property
-    def is_watching(self) -> bool:
-        """Whether the window shows a counterexample."""
-        return self._watched is not None and self._controller.session is self._watched
-
-    @property
-    def _is_in_lesson(self) -> bool:
-        """Whether the counterexample has suspended a lesson."""
-        return self._origin is not Activity.EXERCISE and self._activities.can_resume(self._origin)
-
-    @property
-    def way_back_title(self) -> str:
-        """The title of the command that leaves the counterexample."""
-        return "Return to the lesson" if self._is_in_lesson else "Return to your cluster"
-
-    def go_back(self) -> None:
-        """Leave the counterexample, and show the lesson or the student's cluster."""
-        if self._is_in_lesson:
-            self._activities.resume(self._origin)
-            self._activities.forget(Activity.EXERCISE)
-        else:
-            self.cluster.show()
-
-    def _ask(self, question: str, details: str, *answers: Answer) -> None:
-        ConfirmDialog(question, details, answers, self._context.window).open()
-
-
-_BEFORE_US = ms(10)
-"""The time in µs between the displayed time and the first difference, so that users see what leads to it."""
-
-
-def _compare_before_divergence(session: "Session") -> None:
-    """Compare the run with the student's rule with the same run with the correct rule.
-
-    Show the time shortly before the first difference between the two runs. ``session`` is the
-    recording of a ``RuleResult``.
-    """
-    from raftviz.tools.search.counterexample_session import CORRECT, OWN
-
-    branches = {branch.name: branch for branch in session.history.visible}
-    own, correct = branches[OWN], branches[CORRECT]
-    session.branch, history = own, session.history
-    comparison = Comparison(ComparedBranch(history, own), ComparedBranch(history, correct))
-    comparison.read(max(branch.time_at(len(branch)) for branch in (own, correct)))
-    first_us = comparison.time_us(0) if len(comparison) else 0
-    session.seek(max(0, first_us - _BEFORE_US))
-    session.compared = session.second_cursor()
-    session.compared.switch_to_branch(correct)

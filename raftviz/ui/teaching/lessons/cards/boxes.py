@@ -308,36 +308,28 @@ class WritingCard(StepCard):
         self._rule, self._lab = task.rule, lessons.lab
         self.write = push_button(
             f"{'Fix' if task.variant else 'Write'} this rule",
-            partial(self._lab.write_rule, task.rule, task.variant),
-            tip="Add this function to your Python file and open the file in your editor. raftviz tests your "
-            "rule every time you save.",
-        )
-        self.watch = push_button(
-            "Watch this run",
-            partial(self._lab.watch, task.rule),
-            tip="Compare your rule with the correct one. Close the comparison to get back to the lesson.",
+            partial(self._lab.open_exercise, task.rule, task.variant),
+            tip="Open this function in Write Raft. You can come back to the lesson from there.",
         )
         self.result = text_label()
-        self.add(self.result, row_layout(None, self.write, self.watch, None, spacing=8))
+        self.add(self.result, row_layout(None, self.write, None))
         self._lab.changed.connect(self.refresh)
         self.refresh()
 
     def refresh(self) -> None:
         """Show whether the student's rule is correct."""
         lab, result = self._lab, self._lab.results.get(self._rule)
-        self.watch.setVisible(result is not None and bool(result.session))
-        if lab.fault:
-            text = f"✗  {with_full_stop(lab.fault)}"
+        if lab.file and lab.file.fault:
+            text = f"✗  {with_full_stop(lab.file.fault)}"
         elif result is None:
-            is_tried = self._rule in lab.rules
+            is_tried = lab.file and self._rule in lab.file.rules
             text = "Testing your rule…" if is_tried else "This task is optional."
         elif result.message == NOT_WRITTEN:
-            file = lab.path.name if lab.path else "your file"
-            text = f"Write your code in {file}, then save it."
+            text = "This task is optional."
         else:
             mark = "✓" if result.verdict == SURVIVED else "✗"
             line = f"Line {result.line}: " if result.verdict == ERROR else ""
-            text = f"{mark}  {line}{with_full_stop(result.message)}"
+            text = f"{mark}  {line}{with_full_stop(result.harm or result.message)}"
         self.result.setText(text)
 
 
@@ -353,7 +345,8 @@ class WritingLink(QWidget):
         )
         self.link.setProperty("accent", "true")
         column_layout(self, (self.link, 0, Qt.AlignmentFlag.AlignLeft), self._card, margins=0)
-        (self.link if task.rule in lessons.lab.rules else self._card).hide()
+        file = lessons.lab.file
+        (self.link if file and file.code(task.rule) else self._card).hide()
 
     def _open(self) -> None:
         self._card.show()

@@ -82,7 +82,7 @@ class LessonController(QObject):
         self._filing = context.get(DocumentController)
         self.lab = context.get(LabController)
         """The controller of the exercises in which the student writes rules of Raft in Python."""
-        self.lab.is_others_code = lambda text: progress.evidence.is_others_code(text)  # noqa: PLW0108 - the student can change
+        self.changed.connect(self.lab.follow_student)
         self.progress = ProgressRecorder(progress, context)
         self.active = active = ActiveLesson(context, self.progress, self)
         self.follower = SessionFollower(context.controller, active)
