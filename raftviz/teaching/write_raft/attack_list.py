@@ -1,4 +1,4 @@
-"""The attacks that every function faces: the stories of the stored bugs, and a few that need a clock."""
+"""The attacks that every function faces: the stories of the stored bugs, and a few written for it."""
 
 from collections.abc import Iterator, Mapping
 
@@ -6,6 +6,7 @@ import attrs
 
 from raftviz.raft.variants import variant_named
 from raftviz.teaching.write_raft.timed_attacks import timed_attacks
+from raftviz.teaching.write_raft.whiteboard_attacks import whiteboard_attacks
 from raftviz.tools.search.verdict.model import Safety
 from raftviz.tools.search.verdict.stored import stored_verdicts
 from raftviz.tools.search.verdict.story import StoryScript
@@ -37,8 +38,9 @@ def stored_attacks(rule: str) -> list[StoredAttack]:
         return wanted.isdisjoint(attack.rules), attack.story.is_timed, len(attack.story.statements)
 
     unique: dict[object, StoredAttack] = {}
-    timed = (StoredAttack(story, frozenset({rule}), stalls=True) for story in timed_attacks(rule))
-    for attack in sorted((*timed, *_stories_of_bugs()), key=rank):
+    stories = *whiteboard_attacks(rule), *timed_attacks(rule)
+    written = (StoredAttack(story, frozenset({rule}), stalls=True) for story in stories)
+    for attack in sorted((*written, *_stories_of_bugs()), key=rank):
         unique.setdefault((attack.story.setup(()), attack.story.statements), attack)
     return [*unique.values()]
 
