@@ -18,7 +18,7 @@ VOTES = "def may_vote(voted_for, candidate_id):\n    return {}\n"
 WRONG, RIGHT = VOTES.format("True"), VOTES.format("voted_for in (0, candidate_id)")
 
 KEYS = [
-    "name", "verdict", "property", "actions", "runs", "seconds", "message", "line", "session",
+    "name", "verdict", "property", "actions", "runs", "seconds", "message", "line", "session", "harm",
 ]  # fmt: skip
 """The keys of a result in JSON. Other programs read them, so their names must not change."""
 
@@ -82,12 +82,20 @@ def test_the_json_output_for_a_wrong_rule_contains_a_recording(file: Path) -> No
     (told,) = json.loads(result.stdout)["functions"]
     assert [*told] == KEYS
     assert (told["name"], told["verdict"], told["line"]) == ("may_vote", "violates", 1)
-    assert told["property"] == "vote_once"
+    assert told["property"] == "election_safety"
+    assert told["harm"] == "S1 and S3 are both leaders in the same term."
     assert told["actions"] > 0
     recording = file.with_suffix(".jsonl")
     recording.write_text(told["session"], encoding="utf-8")
     branches = open_recording(str(recording)).history.branches
     assert [branch.name for branch in branches] == [OWN, CORRECT]
+
+
+@pytest.mark.slow
+def test_a_wrong_rule_gets_its_harm_and_the_call_that_caused_it(file: Path) -> None:
+    output = check(file, WRONG).output
+    assert "S1 and S3 are both leaders in the same term." in output
+    assert "S1 called may_vote(voted_for=1, candidate_id=3), which returned True." in output
 
 
 @pytest.mark.slow

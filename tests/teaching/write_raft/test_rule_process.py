@@ -6,6 +6,7 @@ import pytest
 
 from raftviz.system.platforms import IS_WINDOWS
 from raftviz.teaching.write_raft import own_rule
+from raftviz.teaching.write_raft.attack_search import RuleFailed
 from raftviz.teaching.write_raft.own_rule import BLOCKED_S
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.rule_search import (
@@ -111,7 +112,13 @@ def test_memory_is_also_limited_if_the_system_does_not_limit_it(
 @pytest.mark.slow
 def test_an_endless_loop_outside_of_the_rule_is_reported() -> None:
     text = "x = 1\nwhile x:\n pass\ndef may_vote(v, c): return True"
-    assert last_news(text, call_s=0.2) in (SearchFailed(ENDLESS, 2), SearchFailed(ENDLESS, 3))
+    assert last_news(text, call_s=0.2) in (RuleFailed(ENDLESS, 2), RuleFailed(ENDLESS, 3))
+
+
+@pytest.mark.slow
+def test_an_endless_loop_comes_with_the_arguments_of_its_call() -> None:
+    news = last_news("def may_vote(v, c):\n while True: pass", call_s=0.2)
+    assert news == RuleFailed(ENDLESS, 2, arguments=(("voted_for", "0"), ("candidate_id", "2")))
 
 
 @pytest.mark.slow

@@ -19,6 +19,6 @@ def try_rule(text: str, runs: int = 16) -> SearchFinding | SearchFailed:
         except StopIteration as end:
             verdict: SearchFinding | SearchFailed = end.value
             return verdict
-        if progress.best is not None:
+        if progress.best is not None and progress.best.found:
             search.close()
             return progress.best
