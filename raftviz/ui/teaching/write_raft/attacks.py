@@ -223,7 +223,7 @@ class Attacks(QObject):
         line, won = self._rules[name].line, self._won.get(name)
         if won is None and attacks and name in EXERCISES:
             # A student who's right at once also gets to watch an attack fail.
-            won = AttackScript(stored_attacks(name)[0])
+            won = AttackScript(stored_attacks(name)[0].story)
         return RuleRequest(self._text, self._file_name, name, line, attacks=attacks, won=won)
 
     def _begin(self, job: BackgroundJob, name: str, *, attacks: bool = True) -> None:

@@ -24,7 +24,7 @@ OTHER = "def may_vote(voted_for, candidate_id):\n    return voted_for in (0, can
 
 def _attacker(text: str, won: AttackRun | None = None) -> Attacker:
     functions: dict = {}
-    exec(text, functions)  # noqa: S102 - the test's own code
+    exec(text, functions)
     return Attacker(RULE, functions[RULE], won and won.script)
 
 

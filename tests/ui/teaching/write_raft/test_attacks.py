@@ -13,7 +13,9 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.rules import RULES
 from raftviz.teaching.write_raft import rule_search
+from raftviz.teaching.write_raft.attack import Attacker
 from raftviz.teaching.write_raft.exercises import EXERCISES, STORM, SURVIVED, VIOLATES
+from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.teaching.write_raft.rule_search import RuleFailed, RuleFinding
 from raftviz.teaching.write_raft.storm import run_storm
 from raftviz.tools.search.results import SearchProgress
@@ -143,7 +145,17 @@ def test_attacking_twice_leaves_one_process_and_closing_none(
 
 def test_a_first_attempt_gets_an_attack_to_withstand(processes: Processes) -> None:
     processes.save(RIGHT)
-    assert processes.running[0].request.won is not None
+    attacker = Attacker(RULE, RULES.leader_commit_index, processes.running[0].request.won)
+    attacker.replay_attacks()
+    assert not attacker.repelled.is_harm
+
+
+@pytest.mark.long
+def test_a_real_process_finds_the_harm(person: Person, qtbot: QtBot) -> None:
+    attacks = person.window.lab.attacks
+    attacks.set_code(WRONG, "raft.py", find_rules(WRONG, "raft.py"))
+    qtbot.waitUntil(lambda: RULE in attacks.results, timeout=120_000)
+    assert attacks.results[RULE].run.is_harm
 
 
 def test_an_attack_plays_briskly_with_a_sentence_for_each_move() -> None:
