@@ -30,10 +30,9 @@ from raftviz.raft.cluster import Options
 from raftviz.raft.variants import variant_rules
 from raftviz.resources import asset_path
 from raftviz.teaching.lessons.library.catalog import classes_folder
-from raftviz.teaching.write_raft.starting_code import starting_file
 from raftviz.ui.base.session.arrangement import Place
 from raftviz.ui.base.theme.fonts import mono_font
-from raftviz.ui.screenshot import go_to, image_of
+from raftviz.ui.screenshot import image_of
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.widgets.view import DiagramView
@@ -267,19 +266,16 @@ def counterexample(window: MainWindow) -> QWidget:
 
 
 def own_rule(window: MainWindow) -> QWidget:
-    window.resize(1200, 680)
-    path = Path("my_raft.py").resolve()
-    before, name, after = starting_file(path.name).partition("def may_vote")
-    wrong = after.replace("raise NotImplementedError", "return True", 1)
-    path.write_text(before + name + wrong, encoding="utf-8")
-    window.preferences.add_own_code(str(path))
-    window.lab.files.open(path)
-    wait_until(lambda: window.controller.session.playback.playing)
-    go_to(window.controller.session, 600)
-    window.controller.pause()
-    wait_until(lambda: "may_vote" in window.lab.results)
-    wait_until(lambda: not window.lab.runs)
-    window.context.open_panel("write-raft")
+    """Show the end of the attack on a leader that commits entries from earlier terms."""
+    window.resize(1280, 720)
+    lab, rule = window.lab, "leader_commit_index"
+    lab.create_file(Path("my_raft.py").resolve())
+    lab.open_exercise(rule)
+    lab.keeper.edit(rule, "return max(commit_index, replicated)")
+    lab.attack()
+    wait_until(lambda: lab.attacks.outcome_of(rule) is not None)
+    assert lab.results[rule].harm
+    lab.attacks.stage.skip()
     return window
 
 

@@ -30,7 +30,7 @@ def solve(person: Person, rule: str) -> None:
 
 def shown_exercise(person: Person) -> str:
     assert person.window.context.get(Activities).current is Activity.EXERCISE
-    return person.window.lab.exercise
+    return person.window.lab.rule
 
 
 def open_summary(person: Person, name: str):

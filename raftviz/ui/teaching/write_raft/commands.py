@@ -7,7 +7,7 @@ from raftviz.ui.teaching.write_raft.controller import LabController
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         str(PanelId.WRITE_RAFT), panel_title(PanelId.WRITE_RAFT), "Lessons", ("Alt+Shift+W", "Ctrl+Alt+L"),
-        "Write parts of Raft yourself in Python. raftviz tests your code and can run it in a simulated cluster.",
+        "Write Raft's rules yourself in Python, and watch raftviz attack your code.",
         lambda c: c.get(LabController).show(),
     ),
     WindowCommand(

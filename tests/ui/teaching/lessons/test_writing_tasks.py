@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from pytestqt.qtbot import QtBot
+from tests.ui.extras.check.recorded_result import recorded_result
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -19,7 +20,6 @@ from raftviz.ui.teaching.lessons.cards.boxes import WritingCard, WritingLink
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.write_raft.controller import LabController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
-from tests.ui.extras.check.recorded_result import recorded_result
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.slow
@@ -134,13 +134,13 @@ def test_a_step_with_other_work_links_to_the_exercise_at_its_end(
     lessons.run.solve(lessons.run.current.step)
     lessons.active.update()
     (exercise,) = page.widget().findChildren(WritingLink)
-    assert exercise.findChild(WritingCard).isHidden()
     assert (
         lessons.run.current.step.id
         in lessons.progress.store.progress_in(lessons.run.lesson.ids).steps
     )
     click(exercise.link)
-    assert not exercise.findChild(WritingCard).isHidden()
+    assert person.window.lab.rule == "leader_commit_index"
+    assert person.window.context.is_panel_shown("write-raft")
 
 
 @pytest.mark.long

@@ -334,21 +334,14 @@ class WritingCard(StepCard):
 
 
 class WritingLink(QWidget):
-    """A link that opens the card of an exercise. If the student has begun the exercise, the card is open."""
+    """A link that opens the exercise of a ``{write}`` in a step's footnotes."""
 
-    def __init__(self, task: WritingTask, theme: Theme, lessons: LessonController) -> None:
+    def __init__(self, task: WritingTask, lessons: LessonController) -> None:
         super().__init__()
-        self._card = WritingCard(task, theme, lessons)
-        verb = "Fix" if task.variant else "Write"
         self.link = link_button(
-            f"{verb} the rule in Python", self._open, tip=exercise_of(task.rule).title
+            f"{'Fix' if task.variant else 'Write'} the rule in Python",
+            partial(lessons.lab.open_exercise, task.rule, task.variant),
+            tip=exercise_of(task.rule).title,
         )
         self.link.setProperty("accent", "true")
-        column_layout(self, (self.link, 0, Qt.AlignmentFlag.AlignLeft), self._card, margins=0)
-        file = lessons.lab.file
-        (self.link if file and file.code(task.rule) else self._card).hide()
-
-    def _open(self) -> None:
-        self._card.show()
-        self._card.write.setFocus()
-        self.link.hide()
+        row_layout(self, self.link, None, margins=0)

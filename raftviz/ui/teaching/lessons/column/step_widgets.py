@@ -350,12 +350,12 @@ class StepWidgets:
             widgets[:0] = wrong_rule_widgets(rule, self._lessons, self.theme)
 
     def _footnotes(self, run: LessonRun) -> Iterator[QWidget]:
-        """Yield the limits of the sliders' model, and a link to each Python exercise of a finished step."""
+        """Yield the limits of the sliders' model, and the links to the step's Python exercises."""
         if (study := run.current.study) and study.omits:
             yield text_label(f"What the model leaves out: {study.omits}", tone="muted")
         if run.lesson.has_work and run.current.is_done:
             for task in run.current.step.all(WritingTask):
-                yield WritingLink(task, self.theme, self._lessons)
+                yield WritingLink(task, self._lessons)
         lessons = self._lessons
         is_studying = lessons.is_in_course and not lessons.audience.is_enlarged
         if is_studying and (rules := offered_exercises(run.lesson, run.number)):
