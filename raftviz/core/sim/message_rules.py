@@ -95,7 +95,8 @@ class MessageHandler:
         """Do the work of ``handle_server_message``. Raises ValueError for an impossible role."""
         if moved := self._unusual_move(cluster, server, sender, message):
             # Hide a higher term that the student has ignored, or the algorithm would adopt it after all.
-            seen = attrs.evolve(message, term=min(message.term, moved.server.current_term))
+            term = min(message.term, moved.server.current_term)
+            seen = attrs.evolve(message, term=term)  # type: ignore[misc]  # see ``works_with_attrs``
             handled = self._handle(cluster, moved.server, sender, seen)
             timer = moved.timer if handled.timer is KEEP else handled.timer
             handled = replace(handled, because=moved.because + handled.because, timer=timer)

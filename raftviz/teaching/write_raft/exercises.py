@@ -250,12 +250,12 @@ _ALL = (
         "back_off",
         "How does the leader repair a follower's log?",
         "§5.3",
-        task="Return the index a leader retries from after a follower rejects its entries. The response "
-        "may have arrived late.\n\n"
+        task="Return the index a leader retries from after a follower rejects its entries. The "
+        "response may have arrived late, and the leader shouldn't resend what it doesn't have to.\n\n"
         "log is the leader's log, and match_index is the last index the follower is known to have. "
-        "To save round trips, the follower sends response.conflict_index. If its log is too short, "
-        "that's the index just past its end. Otherwise, it's its first entry from "
-        "response.conflict_term, the term that didn't match.",
+        "Going back one entry at a time is slow, so the follower says where to retry in "
+        "response.conflict_index. That's just past the end of a short log, or else its first entry "
+        "from response.conflict_term, the term that didn't match.",
         hint="Retry from conflict_index, but never from match_index or below. The follower already has "
         "those entries, so a rejection that points there is an old one.",
         lines=("back-off",),

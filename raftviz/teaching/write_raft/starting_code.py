@@ -188,11 +188,23 @@ def _missing_imports(code: str, modules: list[str]) -> Iterator[str]:
 
 
 def signature_of(rule: str) -> str:
-    """Return the first line of a rule's function, such as ``def may_vote(voted_for: int, …) -> bool:``."""
-    told = str(inspect.signature(correct_rule(rule))).replace(str(ServerMessage), "ServerMessage")
-    return (
-        f"def {rule}{re.sub(r'[a-z_]+[.](?=[A-Za-z_.]*[A-Z])|[a-z_]+[.](?=[a-z_]+[.])', '', told)}:"
-    )
+    """Return the head of a rule's function, such as ``def may_vote(voted_for: int, …) -> bool:``.
+
+    A long one has its parameters on lines of their own, because the editor doesn't wrap lines.
+    """
+    signature = inspect.signature(correct_rule(rule))
+    head = _without_modules(f"def {rule}{signature}:")
+    if len(head) <= _WIDTH:
+        return head
+    parameters = "".join(f"    {parameter},\n" for parameter in signature.parameters.values())
+    result = inspect.formatannotation(signature.return_annotation)
+    return _without_modules(f"def {rule}(\n{parameters}) -> {result}:")
+
+
+def _without_modules(code: str) -> str:
+    """Return a signature in which classes have their short names."""
+    code = code.replace(str(ServerMessage), "ServerMessage")
+    return re.sub(r"[a-z_]+[.](?=[A-Za-z_.]*[A-Z])|[a-z_]+[.](?=[a-z_]+[.])", "", code)
 
 
 def sample_of(exercise: Exercise) -> str:
