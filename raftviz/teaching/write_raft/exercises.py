@@ -358,7 +358,7 @@ _ALL = (
         hint="Write whenever current_term, voted_for, or log has changed. A log can change without "
         "getting longer. The server can rebuild everything else after a crash.",
         lines=("persist-first",),
-        sample="must_persist(Server(id=1), Server(id=1))",
+        sample="must_persist(Server(id=1), Server(id=1, log=Log.of_terms(1)))",
         examples=(
             "must_persist(Server(id=1, current_term=3), Server(id=1, current_term=4))",
             "must_persist(Server(id=1, voted_for=0), Server(id=1, voted_for=2))",
