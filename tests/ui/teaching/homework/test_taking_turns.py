@@ -244,7 +244,7 @@ def test_an_exercise_opens_only_the_students_own_code(
     sign_in(person, BOB)
     sign_in(computer.open_homework(), student)
     open_item(person, 4)
-    assert (person.window.lab.path is not None) == opens
+    assert (person.window.lab.path == anns_code.resolve()) == opens
 
 
 def test_write_raft_asks_before_it_stores_code(

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
-from tests.ui.extras.check.recorded_result import recorded_result
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -20,6 +20,7 @@ from raftviz.ui.teaching.lessons.cards.boxes import WritingCard, WritingLink
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.write_raft.controller import LabController
 from tests.teaching.lessons.sample_lessons import CRASH, HEAD
+from tests.ui.teaching.write_raft.trial_panel import panel
 from tests.ui.user import ManualClock, Person
 
 pytestmark = pytest.mark.slow
@@ -86,21 +87,13 @@ def done_steps(person: Person) -> frozenset[str]:
     return lessons.progress.store.progress_in(lessons.run.lesson.ids).steps
 
 
-def test_the_button_adds_the_code_to_the_students_file(
-    person: Person, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    written: list[tuple[str, str]] = []
-    monkeypatch.setattr(LabController, "write_rule", lambda _, *names: written.append(names))
-    person.window.lessons.steps.reset()
+def test_the_button_opens_the_bug_in_the_editor(person: Person) -> None:
     click(card(person).write)
-    assert written == [("leader_commit_index", "commit_any_term")]
-
-
-def test_only_a_wrong_rule_has_a_run_to_watch(person: Person, show: Show) -> None:
-    show(RuleResult("leader_commit_index", VIOLATES, message="Wrong.", line=1, session="{}"))
-    assert card(person).watch.isVisible()
-    show(RuleResult("leader_commit_index", SURVIVED, line=1, runs=5000))
-    assert not card(person).watch.isVisible()
+    workbench = panel(person).workbench
+    assert workbench.isVisible()
+    assert person.window.lab.rule == "leader_commit_index"
+    assert "return" in workbench.editor.source
+    assert "commit_any_term" not in person.window.lab.text
 
 
 def test_the_step_is_done_when_the_rule_violates_no_property(person: Person, show: Show) -> None:
@@ -143,17 +136,13 @@ def test_a_step_with_other_work_links_to_the_exercise_at_its_end(
     assert person.window.context.is_panel_shown("write-raft")
 
 
-@pytest.mark.long
-def test_after_a_counterexample_the_lesson_continues(
-    person: Person, show: Show, qtbot: QtBot
-) -> None:
-    show(recorded_result("leader_commit_index"))
-    click(card(person).watch)
-    assert person.session.is_recording
-    assert person.window.lessons.run is None
-    person.window.command_actions["leave-counterexample"].trigger()
-    qtbot.waitUntil(lambda: person.window.lessons.run is not None)
-    assert not person.session.is_recording
+def test_a_rule_solved_in_the_editor_counts_back_in_the_lesson(person: Person, show: Show) -> None:
+    click(card(person).write)
+    show(RuleResult("leader_commit_index", SURVIVED, message="Fine.", line=1))
+    click(panel(person).workbench.back)
+    QApplication.processEvents()
+    assert done_steps(person) == {"write-it"}
+    assert card(person).result.text().startswith("✓")
 
 
 def test_a_student_can_continue_without_the_rule(person: Person) -> None:

@@ -6,25 +6,18 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QDesktopServices
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import EnableVariant, Timeout
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.write_raft import rule_server
+from raftviz.teaching.write_raft import rule_search, rule_server
 from raftviz.teaching.write_raft.duel import Duel, DuelRecord, code_of_rule, code_to_read, read_duel
-from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, SURVIVED, UNTRIED, VIOLATES
-from raftviz.teaching.write_raft.rule_search import RuleResult
-from raftviz.tools.search.results import SHRINKING, SearchFinding, SearchProgress
-from raftviz.tools.search.search_process import SearchFailed
 from raftviz.ui.base.files import editor
 from raftviz.ui.teaching.write_raft.controller import LabController
 from raftviz.ui.teaching.write_raft.duel_card import DuelCard
-from raftviz.ui.teaching.write_raft.model import RuleRow
-from raftviz.ui.teaching.write_raft.trials import RuleTrials
-from tests.ui.extras.check.recorded_result import recorded_result
-from tests.ui.teaching.write_raft.trial_panel import Trial, choose, click, panel
+from tests.ui.teaching.write_raft.trial_panel import Trial, choose, panel, pick
 from tests.ui.user import Person, open_window
 
 MAY_VOTE = """
@@ -51,7 +44,7 @@ def person(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterator[Person]:
 
 
 @pytest.fixture
-def trials(person: Person) -> dict[str, Trial]:
+def trials(monkeypatch: pytest.MonkeyPatch) -> dict[str, Trial]:
     """Replace the processes that try rules. Return the trials, by rule."""
     begun: dict[str, Trial] = {}
 
@@ -59,9 +52,7 @@ def trials(person: Person) -> dict[str, Trial]:
         trial = begun[request.rule] = Trial(request)
         return trial
 
-    lab = person.window.lab
-    lab._trials = RuleTrials(lab, begin)
-    lab._trials.changed.connect(lab.changed)
+    monkeypatch.setattr(rule_search, "RuleProcess", begin)
     return begun
 
 
@@ -69,43 +60,24 @@ def lab(person: Person) -> LabController:
     return person.window.lab
 
 
-def row(person: Person, rule: str) -> RuleRow:
-    return next(row for row in panel(person).list.rules.rows if row.rule == rule)
+def notice(person: Person) -> str:
+    return panel(person).workbench.notice.accessibleName()
+
+
+def run_cluster(person: Person, tmp_path: Path, text: str) -> Path:
+    path = open_rules(person, tmp_path, text)
+    pick(person, "file-menu", "my cluster")
+    return path
 
 
 def open_rules(person: Person, tmp_path: Path, text: str) -> Path:
     """Open a file with this text, as a student who has written it before."""
     path = tmp_path / "my_raft.py"
     path.write_text(text)
-    click(person, "open-rules")
+    pick(person, "file-menu", "another file")
     choose(person, path)
     person.answer("run-code")
     return path
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("trials")
-def test_the_check_of_other_programs_is_not_offered_below_a_file(
-    person: Person, tmp_path: Path
-) -> None:
-    check = panel(person).findChild(QPushButton, "check-implementation")
-    assert check.isVisible()
-    open_rules(person, tmp_path, MAY_VOTE)
-    assert not check.isVisible()
-
-
-@pytest.mark.slow
-def test_a_new_file_contains_all_exercises_and_a_cluster_starts(
-    person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
-) -> None:
-    path = tmp_path / "my_raft.py"
-    click(person, "new-rules")
-    choose(person, path)
-    assert "def may_vote(" in path.read_text("utf-8")
-    assert [row.state for row in panel(person).list.rules.rows] == [UNTRIED] * len(EXERCISES)
-    assert lab(person).cluster.is_shown
-    qtbot.waitUntil(lambda: person.session.playback.playing)
-    assert not trials
 
 
 @pytest.mark.slow
@@ -114,12 +86,12 @@ def test_the_question_appears_only_once_for_each_file(
 ) -> None:
     path = open_rules(person, tmp_path, MAY_VOTE)
     assert set(trials) == {"may_vote"}
-    click(person, "open-rules")
+    pick(person, "file-menu", "another file")
     choose(person, path)
     assert not person.is_asked()
     other = tmp_path / "other.py"
     other.write_text(MAY_VOTE)
-    click(person, "open-rules")
+    pick(person, "file-menu", "another file")
     choose(person, other)
     assert person.is_asked()
     person.answer("cancel")
@@ -133,36 +105,11 @@ def test_a_dropped_or_recent_file_runs_only_after_the_question(
     path = tmp_path / "my_raft.py"
     path.write_text(MAY_VOTE)
     person.window.opener.open_path(str(path))
-    assert lab(person).path is None
+    assert lab(person).path != path
     assert not trials
     person.answer("run-code")
     assert lab(person).path == path
     assert trials
-
-
-@pytest.mark.slow
-def test_the_rows_show_the_state_of_each_trial(
-    person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
-) -> None:
-    open_rules(person, tmp_path, MAY_VOTE + "def quorum(voters, configuration): return True\n")
-    trials["may_vote"].reports.append(SearchProgress(runs=1234))
-    qtbot.waitUntil(lambda: "1,234" in row(person, "may_vote").text)
-    best = SearchFinding(
-        found=True, variant="none", property="election_safety", acts=6, session="{}"
-    )
-    trials["quorum"].reports.append(SearchProgress(SHRINKING, best=best))
-    qtbot.waitUntil(lambda: row(person, "quorum").state == VIOLATES)
-    assert "Election Safety" in row(person, "quorum").text
-    assert "6 actions" in row(person, "quorum").text
-    trials["quorum"].reports.append(SearchFailed("it failed", 5))
-    trials["may_vote"].reports.append(
-        SearchFinding(found=False, variant="none", runs=5000, says="No.")
-    )
-    qtbot.waitUntil(lambda: not lab(person).runs)
-    assert row(person, "quorum").state == ERROR
-    assert "5" in row(person, "quorum").text
-    assert row(person, "may_vote").state == SURVIVED
-    assert "5,000" in row(person, "may_vote").text
 
 
 @pytest.mark.slow
@@ -181,24 +128,14 @@ def test_a_saved_file_is_tried_again(
 
 
 @pytest.mark.slow
-def test_the_selected_rule_is_tested_first(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    panel(person).look_at("back_off")
-    names = ("may_vote", "quorum", "back_off")
-    open_rules(person, tmp_path, "".join(f"def {name}(*_): return 1\n" for name in names))
-    assert list(trials) == ["back_off", "may_vote"]
-
-
-@pytest.mark.slow
 def test_an_error_in_the_file_is_shown_with_its_line(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
     path = open_rules(person, tmp_path, MAY_VOTE)
     path.write_text("def may_vote(voted_for, candidate_id):\n    return (\n")
-    qtbot.waitUntil(lambda: "line 2" in panel(person).status.text())
+    qtbot.waitUntil(lambda: "line 2" in notice(person))
     path.write_text(MAY_VOTE)
-    qtbot.waitUntil(lambda: "line 2" not in panel(person).status.text())
+    qtbot.waitUntil(lambda: "line 2" not in notice(person))
     assert trials
 
 
@@ -207,7 +144,7 @@ def test_the_cluster_uses_the_new_rules_after_the_file_is_saved(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
     refuse = "def may_vote(voted_for, candidate_id): return False\n"
-    path = open_rules(person, tmp_path, refuse)
+    path = run_cluster(person, tmp_path, refuse)
     assert set(trials) == {"may_vote"}
     cluster = lab(person).cluster
     qtbot.waitUntil(lambda: cluster.rules == {"may_vote"})
@@ -235,7 +172,7 @@ def has_leader(person: Person) -> bool:
 def test_the_cluster_continues_with_the_correct_rule_if_a_rule_does_not_end(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
-    open_rules(person, tmp_path, ENDLESS)
+    run_cluster(person, tmp_path, ENDLESS)
     assert set(trials) == {"may_vote"}
     cluster = lab(person).cluster
     qtbot.waitUntil(lambda: cluster.rules == {"may_vote"})
@@ -244,9 +181,7 @@ def test_the_cluster_continues_with_the_correct_rule_if_a_rule_does_not_end(
         person.session.advance_to(person.session.time_us + 100_000)
     qtbot.waitUntil(lambda: "may_vote" in cluster.failures)
     assert cluster.rules == set()
-    assert (
-        "ine 3" in panel(person).page.toPlainText() or "ine 4" in panel(person).page.toPlainText()
-    )
+    assert notice(person).startswith(("Line 3", "Line 4"))
 
 
 @pytest.mark.long
@@ -259,7 +194,7 @@ def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
 ) -> None:
     monkeypatch.setattr(rule_server, "_BLOCKED_S", 0.1)
     text = "import itertools\ndef may_vote(v, c): return c < 9 or sum(itertools.count()) > 0\n"
-    open_rules(person, tmp_path, text)
+    run_cluster(person, tmp_path, text)
     assert trials
     cluster = lab(person).cluster
     person.window.controller.pause()
@@ -273,83 +208,10 @@ def test_a_rule_that_blocks_its_process_fails_after_the_second_time(
 
 
 @pytest.mark.slow
-def test_watching_a_wrong_rule_leads_back_to_the_cluster(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    open_rules(person, tmp_path, MAY_VOTE)
-    assert trials
-    own = person.session
-    show_result(person, recorded_result("may_vote"))
-    click(person, "watch-rule")
-    assert person.window.controller.comparing.beside is not None
-    assert person.session.is_recording
-    person.window.command_actions["leave-counterexample"].trigger()
-    assert person.session is own
-    assert person.window.controller.comparing.beside is None
-
-
-@pytest.mark.long
-def test_esc_leaves_the_comparison_and_then_the_counterexample(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    open_rules(person, tmp_path, MAY_VOTE)
-    assert trials
-    own = person.session
-    show_result(person, recorded_result("may_vote"))
-    click(person, "watch-rule")
-    person.return_to_window()
-    person.press("Esc")
-    assert person.window.controller.comparing.beside is None
-    assert person.session.is_recording
-    person.press("Esc")
-    assert person.session is own
-
-
-@pytest.mark.slow
-def test_a_new_result_of_the_watched_rule_is_shown_during_the_comparison(
-    person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
-) -> None:
-    path = open_rules(person, tmp_path, MAY_VOTE)
-    show_result(person, recorded_result("may_vote"))
-    click(person, "watch-rule")
-    trials.clear()
-    path.write_text(MAY_VOTE.replace("(0, candidate_id)", "(candidate_id, 0)"))
-    qtbot.waitUntil(lambda: "may_vote" in trials)
-    finding = SearchFinding(found=False, variant="none", runs=5000, says="It survived 5,000 runs.")
-    trials["may_vote"].reports.append(finding)
-    qtbot.waitUntil(lambda: finding.says in person.status)
-
-
-@pytest.mark.slow
-def test_only_the_selected_row_needs_room_for_its_result(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    open_rules(person, tmp_path, MAY_VOTE + "def quorum(voters, configuration): return True\n")
-    assert trials
-    rules = panel(person).list
-    for selected, other in (("may_vote", "quorum"), ("quorum", "may_vote")):
-        rules.choose(selected)
-        QApplication.processEvents()
-        heights = {
-            row.rule: rules.visualRect(rules.rules.index(at, 0)).height()
-            for at, row in enumerate(rules.rules.rows)
-        }
-        assert heights[selected] > heights[other] == heights["back_off"]
-
-
-def show_result(person: Person, result: RuleResult) -> None:
-    """Show this result in the panel, as if a search had found it."""
-    trials = lab(person)._trials
-    assert trials is not None
-    trials.results[result.name] = result
-    lab(person).changed.emit()
-
-
-@pytest.mark.slow
 def test_a_cluster_with_own_rules_is_exported_instead_of_saved(
     person: Person, tmp_path: Path, trials: dict[str, Trial], qtbot: QtBot
 ) -> None:
-    open_rules(person, tmp_path, MAY_VOTE)
+    run_cluster(person, tmp_path, MAY_VOTE)
     assert trials
     qtbot.waitUntil(lambda: bool(lab(person).cluster.rules))
     person.window.controller.pause()
@@ -362,32 +224,6 @@ def test_a_cluster_with_own_rules_is_exported_instead_of_saved(
     assert person.session.is_recording
 
 
-@pytest.mark.slow
-def test_a_rule_that_the_file_lacks_is_added_before_the_editor_opens(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    path = open_rules(person, tmp_path, MAY_VOTE)
-    assert trials
-    panel(person).look_at("quorum")
-    click(person, "edit-rule")
-    assert "def quorum(" in path.read_text("utf-8")
-    assert row(person, "quorum").state == UNTRIED
-
-
-@pytest.mark.slow
-def test_the_panel_can_continue_with_the_last_file(
-    person: Person, tmp_path: Path, trials: dict[str, Trial]
-) -> None:
-    path = tmp_path / "my_raft.py"
-    path.write_text(MAY_VOTE)
-    person.window.context.preferences.add_own_code(str(path))
-    panel(person).refresh()
-    assert not trials, "showing the panel runs no code"
-    click(person, "continue-rules")
-    assert lab(person).path == path
-    assert trials
-
-
 @pytest.mark.long
 @pytest.mark.parametrize("is_reported_as_opened", [True, False])
 def test_edit_names_the_file_until_it_is_saved(
@@ -396,12 +232,11 @@ def test_edit_names_the_file_until_it_is_saved(
     monkeypatch.setattr(editor, "open_text_editor", lambda *_: is_reported_as_opened)
     open_rules(person, tmp_path, MAY_VOTE)
     path = lab(person).path
-    click(person, "edit-rule")
-    assert str(path) in person.status
-    assert str(path) in panel(person).page.toPlainText()
+    pick(person, "file-menu", "own editor")
+    assert str(path) in notice(person)
     path.write_text(ENDLESS.replace("while True", "if False"))
-    lab(person)._read_if_saved()
-    assert str(path) not in panel(person).page.toPlainText()
+    lab(person).keeper.read()
+    assert str(path) not in notice(person)
 
 
 class TestDuel:
@@ -411,7 +246,7 @@ class TestDuel:
     def card(self, person: Person, tmp_path: Path, trials: object, qtbot: QtBot) -> DuelCard:
         open_rules(person, tmp_path, self.ALWAYS + "def quorum(voters, configuration): return 0\n")
         panel(person).look_at("may_vote")
-        click(person, "duel-rule")
+        pick(person, "file-menu", "duel")
         qtbot.waitUntil(lambda: bool(lab(person).duels.cluster.rules), timeout=60_000)
         return panel(person).duel
 
@@ -443,7 +278,7 @@ class TestDuel:
     @pytest.mark.slow
     def test_the_results_of_the_exercises_are_hidden(self, person: Person, card: DuelCard) -> None:
         assert card.isVisible()
-        assert not panel(person).list.isVisible()
+        assert not panel(person).workbench.isVisible()
 
     @pytest.mark.slow
     def test_a_passed_file_runs_only_after_the_question_each_time(
@@ -458,7 +293,7 @@ class TestDuel:
             person.answer("run-code")
             assert lab(person).duels.duel == duel
         assert len(person.state.hosts) == 4
-        assert lab(person).path is None
+        assert lab(person).file.is_new
 
     @pytest.mark.long
     @pytest.mark.parametrize("before", ["list", "lesson"])

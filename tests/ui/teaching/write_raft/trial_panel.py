@@ -39,6 +39,15 @@ def click(person: Person, name: str) -> None:
     QApplication.processEvents()
 
 
+def pick(person: Person, button_name: str, words: str) -> None:
+    """Choose the entry with these words from a button's menu."""
+    menu = panel(person).findChild(QPushButton, button_name).menu()
+    menu.aboutToShow.emit()
+    (entry,) = (action for action in menu.actions() if words in action.text())
+    entry.trigger()
+    QApplication.processEvents()
+
+
 def choose(person: Person, path: Path) -> None:
     """Choose a file in the open dialog."""
     (dialog,) = (d for d in person.window.findChildren(QFileDialog) if d.isVisible())
