@@ -171,10 +171,10 @@ class LabController(QObject):
         """Open a file that the user has confirmed."""
         self.close_file()
         self._student = self._progress.student
-        self.keeper.open(path)
         if not self.rule:
             unsolved = (rule for rule in EXERCISES if rule not in self.solved)
-            self.choose(next(unsolved, [*EXERCISES][-1]))
+            self.rule = next(unsolved, [*EXERCISES][-1])
+        self.keeper.open(path)
 
     def close_file(self) -> None:
         """Save and close the student's file, and forget its results."""

@@ -9,7 +9,6 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
-from tests.ui.teaching.write_raft.attack_processes import Processes
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -19,6 +18,7 @@ from raftviz.teaching.write_raft.rule_search import RuleFailed, RuleFinding
 from raftviz.teaching.write_raft.student_file import StudentFile
 from raftviz.ui.teaching.write_raft import file_choice
 from raftviz.ui.teaching.write_raft.code_editor import CodeEditor
+from tests.ui.teaching.write_raft.attack_processes import Processes
 from tests.ui.teaching.write_raft.trial_panel import choose, click, panel, pick
 from tests.ui.user import Person, open_window
 
@@ -67,6 +67,7 @@ def switch_to(person: Person, student: str) -> None:
     QApplication.processEvents()
 
 
+@pytest.mark.long
 def test_the_file_is_created_only_when_the_student_types(person: Person, qtbot: QtBot) -> None:
     path = file_choice.documents_folder() / "my_raft.py"
     click(person, "next-rule")
@@ -88,6 +89,7 @@ def test_keys_stay_in_the_editor(person: Person) -> None:
     assert editor(person).source == " 1/"
 
 
+@pytest.mark.long
 def test_tab_leaves_the_editor_after_esc(person: Person) -> None:
     press(person, "Tab")
     assert editor(person).hasFocus()
@@ -125,6 +127,7 @@ def test_a_syntax_error_is_marked_instead_of_attacked(person: Person, processes:
     assert not processes.running
 
 
+@pytest.mark.long
 def test_each_student_gets_their_own_draft_back(person: Person) -> None:
     switch_to(person, "Ann")
     editor(person).insertPlainText("return (")
@@ -136,6 +139,7 @@ def test_each_student_gets_their_own_draft_back(person: Person) -> None:
     assert (editor(person).source, person.window.lab.path) == ("return (", anns)
 
 
+@pytest.mark.long
 def test_quitting_keeps_the_draft(person: Person) -> None:
     write(person, "return (")
     person.window.lab.let_go()
@@ -160,6 +164,7 @@ def save_outside(person: Person, code: str) -> None:
     other.save()
 
 
+@pytest.mark.long
 def test_an_outside_save_shows_up(person: Person, qtbot: QtBot) -> None:
     write(person, "return 1")
     press(person, "Ctrl+S")
@@ -197,6 +202,7 @@ def test_a_read_only_file_can_be_continued_as_a_copy(person: Person, tmp_path: P
     assert (person.window.lab.path.name, saved(person)) == ("copy.py", "return 13")
 
 
+@pytest.mark.long
 def test_the_list_opens_an_exercise_by_its_name(person: Person) -> None:
     title = EXERCISES["merge_entries"].title
     pick(person, "exercise-list", title)
@@ -205,6 +211,7 @@ def test_the_list_opens_an_exercise_by_its_name(person: Person) -> None:
     assert "log.truncate_from(index)" in workbench.prompt.toPlainText()
 
 
+@pytest.mark.long
 def test_a_rule_without_an_exercise_is_added_to_the_file(person: Person) -> None:
     person.window.lab.open_exercise("first_write")
     write(person, "return 1")
