@@ -113,7 +113,7 @@ class OutcomeCard(QWidget):
 
     def _replace_content(self, parts: Sequence[QWidget]) -> None:
         old, self._content = self._content, QWidget()
-        if old.isAncestorOf(self.window().focusWidget() or self):
+        if any(button.hasFocus() for button in old.findChildren(QPushButton)):
             self.setFocus()  # Otherwise Qt chooses the editor, and the next key would change the code.
         column_layout(self._content, *parts, margins=0, spacing=6)
         self._column.addWidget(self._content)
