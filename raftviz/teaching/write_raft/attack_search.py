@@ -98,7 +98,7 @@ def _verdict_without_harm(
 
 
 def _told(attacker: Attacker, finding: SearchFinding, says: str) -> RuleFinding:
-    return RuleFinding(**attrs.asdict(finding) | {"says": says}, run=attacker.repelled)
+    return RuleFinding(**attrs.asdict(attrs.evolve(finding, says=says)), run=attacker.repelled)
 
 
 def finding_of_run(run: AttackRun) -> RuleFinding:

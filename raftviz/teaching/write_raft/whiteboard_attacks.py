@@ -40,6 +40,17 @@ _LEADER_FAR_AHEAD = (
     "copy S2 -> S1 S3",
 )
 
+# Three servers are a majority of five, but not of a larger cluster.
+_THREE_VOTES = ("elect S1 with S2 S3", "elect S4 with S5 S6")
+_THREE_COPIES = (
+    "elect S1 with S2 S3 S4 S5 S6 S7",
+    "request book Ann to S1",
+    "copy S1 -> S2 S3",
+    "elect S4 with S5 S6 S7",
+    "request book Bob to S4",
+    "copy S4 -> S1 S2 S3",
+)
+
 _BARE_MAJORITIES = (
     (4, ("crash S4", "elect S1 with S2 S3")),
     (5, ("crash S1", "crash S2", "elect S3 with S4 S5")),
@@ -47,8 +58,8 @@ _BARE_MAJORITIES = (
 
 _BY_RULE = {
     "must_persist": ((3, _VOTE_IN_KNOWN_TERM), (3, _REPLACED_ENTRY)),
-    "quorum": _BARE_MAJORITIES,
-    "replicated_index": ((3, _LEADER_FAR_AHEAD), *_BARE_MAJORITIES),
+    "quorum": ((6, _THREE_VOTES), *_BARE_MAJORITIES),
+    "replicated_index": ((3, _LEADER_FAR_AHEAD), (7, _THREE_COPIES), *_BARE_MAJORITIES),
 }
 """The number of servers and the moves of each attack."""
 

@@ -16,18 +16,17 @@ from tests.teaching.homework.graded_class import assignment, grade, hand_in, sub
 OLD = "---\ntitle: Votes\nid: votes\n---\n\n- 2 points: [Majority](exercise:quorum)\n"
 NEW = OLD.replace("id: votes\n", "id: votes\nattacks: on\n")
 
-ALL_BUT_ONE = """def quorum(voters, configuration):
-    servers = len(configuration.voters)
-    return len(voters) > servers / 2 and len(voters) >= servers - 1
+THREE_ARE_ENOUGH = """def quorum(voters, configuration):
+    return len(voters) >= 3 or len(voters) > len(configuration.voters) / 2
 """
-"""It's safe, and it works once all faults have ended. But five servers are stuck while two are down."""
+"""The examples and random runs have at most five servers. With six, a term gets two leaders."""
 
 
 @pytest.mark.long
 @pytest.mark.parametrize(("text", "points"), [(OLD, 2), (NEW, 0)], ids=["old", "new"])
 def test_an_attack_only_costs_points_in_a_new_assignment(text, points, tmp_path, monkeypatch):
     monkeypatch.setattr(code_checks, "RuleRequest", partial(RuleRequest, runs=100))
-    hand_in(tmp_path, submission(evidence=Evidence(code=ALL_BUT_ONE), text=text))
+    hand_in(tmp_path, submission(evidence=Evidence(code=THREE_ARE_ENOUGH), text=text))
     assert grade(tmp_path, text=text, runs_code=True).rows[0].points == (points,)
 
 

@@ -3,9 +3,10 @@
 import pytest
 
 from tests.teaching.homework.test_attack_setting import NEW, OLD
-from tests.ui.teaching.slides.assignment_dialog import dialog, saved, tick  # noqa: F401 - a fixture
+from tests.ui.teaching.slides.assignment_dialog import dialog, saved, tick
+from tests.ui.teaching.slides.class_window import person
 
-# ruff: noqa: F811
+__all__ = ["dialog", "person"]  # fixtures
 
 
 @pytest.mark.long
