@@ -18,7 +18,7 @@ _TABS = (_Key.Key_Tab, _Key.Key_Backtab)
 _COMMAND = _Modifier.ControlModifier | _Modifier.AltModifier | _Modifier.MetaModifier
 _OWN_SHORTCUTS = (_Standard.Undo, _Standard.Redo, _Standard.Save)
 _ENDS_BLOCK = re.compile(r"\s*(return|raise|break|continue|pass)\b")
-_FEWEST_LINES, _USUAL_LINES = 7, 9
+_FEWEST_LINES, _USUAL_LINES = 5, 10
 
 KEYS_HELP = "Tab indents. To leave the editor, press Esc and then Tab."
 

@@ -30,7 +30,7 @@ from raftviz.ui.teaching.write_raft.workbench_menus import (
 )
 
 _TITLE_SCALE = 1.35
-_FEWEST_RESULT_LINES = 5
+_FEWEST_RESULT_LINES = 4
 _LONGEST_FILE_NAME = 20
 
 
@@ -135,7 +135,7 @@ class Workbench(QWidget):
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme and the current text size."""
-        self._theme = theme
+        self._theme, self._shown = theme, ()  # The text size can change with the same theme.
         self.title.setFont(changed_font(self.font(), _TITLE_SCALE, bold=True))
         for part in (self.card, *self._editors.values()):
             part.set_theme(theme)
@@ -190,7 +190,7 @@ class Workbench(QWidget):
         self.next.setEnabled(0 < number < len(rules))
         self.title.setText(exercise_of(rule).title)
         self.prompt.show_exercise(rule, self._theme)
-        set_html(self.header, code_block(header, self._theme))
+        set_html(self.header, code_block(_on_one_line(header), self._theme))
 
     def _show_code(self, file: StudentFile | None, rule: str) -> None:
         editor, name = self.editor, file.path.name if file else "No file"
@@ -262,6 +262,13 @@ class Workbench(QWidget):
             editor.show_code(own)
         self._lab.keeper.resolve(rule, editor.source)
         editor.setFocus()
+
+
+def _on_one_line(header: str) -> str:
+    """Join a header that has a line for each parameter, since the editor needs the height."""
+    if "#" in header:
+        return header
+    return " ".join(header.split()).replace("( ", "(").replace(", )", ")").replace(" )", ")")
 
 
 def _is_same(typed: str, saved: str) -> bool:
