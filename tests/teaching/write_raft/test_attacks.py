@@ -64,7 +64,8 @@ def checked(name: str, won: AttackScript | None = None) -> RuleResult:
     "name", [it.name for it in TYPICAL_MISTAKES if it.name not in WITHOUT_HARM]
 )
 def test_a_typical_mistake_ends_in_harm_that_raft_avoids(name: str) -> None:
-    run = harm_of(name)
+    run = checked(name).run
+    assert run is not None
     assert run.is_harm
     assert run.call is not None
     assert not AttackPlay(run.script, {}).is_harm
