@@ -4,22 +4,32 @@ The first frame shows them, so this module doesn't import the exercises or the a
 """
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from typing import Protocol
 
 _SOLVED, _CHANGED = "solved", "changed"
 """The kinds of notes with the fingerprint of a rule that has survived: the file has this code, or other code."""
 
 
-def solved_exercises(store: "ProgressStore") -> frozenset[str]:
+class _Notes(Protocol):
+    def notes(self, kind: str) -> dict[str, str]: ...
+    def set_note(self, kind: str, subject: str, text: str) -> None: ...
+    def remove_note(self, kind: str, subject: str) -> None: ...
+
+
+class _Progress(Protocol):
+    """The part of ``ProgressStore`` that this module needs. Lessons build on this package, not the reverse."""
+
+    @property
+    def evidence(self) -> _Notes: ...
+
+
+def solved_exercises(store: _Progress) -> frozenset[str]:
     """Return the rules whose code had survived when raftviz last saw the current student's file."""
     return frozenset(store.evidence.notes(_SOLVED))
 
 
 def update_solved(
-    store: "ProgressStore", fingerprint_of: Callable[[str], str], survived: Mapping[str, bool]
+    store: _Progress, fingerprint_of: Callable[[str], str], survived: Mapping[str, bool]
 ) -> None:
     """Bring the solved exercises in line with the student's file.
 

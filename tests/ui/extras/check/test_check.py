@@ -28,7 +28,7 @@ from raftviz.raft.variants import variant_rules
 from raftviz.system.platforms.processes import memory_of
 from raftviz.ui.base.files import editor
 from tests.extras.check.simulated_program import SimulatedProgram
-from tests.ui.teaching.write_raft.trial_panel import Trial, choose, click, panel
+from tests.ui.teaching.write_raft.trial_panel import Trial, choose, click, panel, pick
 from tests.ui.user import Person, open_window
 
 PATIENCE_MS = 120_000
@@ -128,7 +128,7 @@ def test_the_home_page_does_not_cover_a_check(student: Student) -> None:
     window = student.person.window
     window.context.actions["write-raft"].trigger()
     window.context.actions["welcome"].trigger()
-    click(student.person, "check-implementation")
+    pick(student.person, "file-menu", "Check my implementation")
     assert not window.home.is_shown
 
 
