@@ -209,6 +209,7 @@ def test_watch_plays_the_recording_beside_the_findings(student: Student) -> None
 @pytest.mark.slow
 def test_watch_does_not_discard_unsaved_work(student: Student) -> None:
     student.check(faults())
+    student.person.window.controller.leave_aside()  # The calm cluster is only for watching.
     student.person.window.controller.actions.dispatch(Timeout(1))
     before = student.person.session
     click(student.person, "watch-finding")
@@ -292,7 +293,7 @@ def test_nothing_runs_after_the_user_returns_to_the_exercises(student: Student) 
     student.save(student.source)
     student.checks.runs._watcher.changed.emit()
     assert len(student.begun) == 1
-    assert panel(student.person).list.isVisible()
+    assert panel(student.person).workbench.isVisible()
 
 
 @pytest.mark.slow
