@@ -137,15 +137,16 @@ class Workbench(QWidget):
         """Apply a theme and the current text size."""
         self._theme, self._shown = theme, ()  # The text size can change with the same theme.
         self.title.setFont(changed_font(self.font(), _TITLE_SCALE, bold=True))
-        for part in (self.card, *self._editors.values()):
-            part.set_theme(theme)
+        self.card.set_theme(theme)
+        for editor in self._editors.values():
+            editor.set_theme(theme)
 
     # Show the exercise
 
     def refresh(self) -> None:
         """Show the controller's exercise with the student's present code."""
         lab, file, rule = self._lab, self._lab.file, self._rule
-        had_focus = self.isAncestorOf(self.window().focusWidget() or self.window())
+        had_focus = self.isAncestorOf(self.window().focusWidget())
         if file is not self._file:  # The next student mustn't get this code back with Undo.
             for editor in self._editors.values():
                 self._stack.removeWidget(editor)
