@@ -5,7 +5,7 @@ student's computer and a teacher's agree. This runs the student's code, so use i
 """
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cached_property
 from itertools import count, islice
 
@@ -13,6 +13,7 @@ import attrs
 
 from raftviz.core.explain.harms.visible_harm import HarmKind
 from raftviz.core.properties.liveness import unused_client
+from raftviz.core.properties.properties import LIVENESS, Violation
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.possible_moves import next_command
@@ -24,9 +25,18 @@ from raftviz.teaching.write_raft.attack_list import stored_attacks
 from raftviz.teaching.write_raft.attack_play import LONG_PATIENCE, AttackPlay, OwnFunctions
 from raftviz.teaching.write_raft.attack_run import AttackRun, AttackScript
 from raftviz.teaching.write_raft.blame import run_with_blame
+from raftviz.teaching.write_raft.exercises import EXERCISES
+from raftviz.teaching.write_raft.value_text import wrong_call_sentence
 from raftviz.tools.search.random.run_generator import generate_run
 from raftviz.tools.search.random.shrinker import Shrinker
-from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
+from raftviz.tools.search.results import SearchFinding
+from raftviz.tools.search.run_plan import (
+    ANY_PROPERTY,
+    NO_VARIANT,
+    Plan,
+    SearchGoal,
+    run_to_violation,
+)
 from raftviz.tools.search.verdict.harm_search import harms_with
 from raftviz.tools.search.verdict.story import StoryScript
 
@@ -39,7 +49,8 @@ _SUSPECTS, _TAKEOVERS = 8, 4
 _MEASURED = 4
 """How many runs are compared with Raft's to measure a cost."""
 
-_SHRINKING_STEPS = 40
+_SHRINKING_STEPS, _STUCK_SHRINKING_STEPS = 40, 8
+"""How long to shorten a random run. Each step takes much longer if the run has to get stuck."""
 
 
 class Attacker:
@@ -55,6 +66,8 @@ class Attacker:
         """The runs of attacks that aim at a cluster that's stuck."""
         self._waited: list[AttackPlay] = []
         self.repelled: AttackRun | None = None
+        self.flaw = ""
+        """What went wrong in the random run that was followed up."""
 
     def replay_attacks(self) -> AttackRun | None:
         """Return the harm that the attack ``won`` or a stored attack does, or None."""
@@ -79,10 +92,23 @@ class Attacker:
                 return self._told(found)
         return None
 
-    def follow_up(self, seed: int) -> AttackRun | None:
-        """Turn the random run with this seed, which violates a property, into harm if possible."""
-        found = self._harm_after(_random_story(seed, self._functions))
+    def follow_up(self, finding: SearchFinding) -> AttackRun | None:
+        """Turn a random run that violates a property into harm if possible."""
+        plan, violation = _shortened(finding, self._functions)
+        self.flaw = f"Here's what went wrong in one run: {violation.explanation}"
+        story = _story_of(plan)
+        found = self._harm_after(story) or self._harm_by_waiting(
+            map(self._play, _bare_majorities(story))
+        )
         return self._told(found) if found else None
+
+    @property
+    def wrong_call(self) -> str:
+        """A sentence about an answer in the attacks that no correct solution gives, or an empty text."""
+        answer = self._suspects[0].answers[0] if self._suspects else None
+        if answer and EXERCISES[answer.rule].has_one_answer:
+            return wrong_call_sentence(answer.rule, answer.arguments, answer.result)
+        return ""
 
     @cached_property
     def cost(self) -> str:
@@ -136,7 +162,7 @@ class Attacker:
                 return play
         return None
 
-    def _harm_by_waiting(self, suspects: list[AttackPlay]) -> AttackPlay | None:
+    def _harm_by_waiting(self, suspects: Iterable[AttackPlay]) -> AttackPlay | None:
         """Continue runs with the clock, until the passengers have their tickets or the cluster is stuck."""
         for suspect in suspects:
             if self._is_proof(play := self._play(_continued(suspect, waits=True))):
@@ -171,14 +197,32 @@ def _takeovers(play: AttackPlay) -> Iterator[AttackScript]:
         yield _continued(play, *map(act_to_text, (*clock, elect, elect, booking, copy, copy)))
 
 
-def _random_story(seed: int, functions: OwnFunctions) -> StoryScript:
-    """Return a short version of a random run that violates a property, with passengers as its clients."""
+def _bare_majorities(story: StoryScript) -> Iterator[AttackScript]:
+    """Yield scripts that end with a minority crashing, so that a server that lags behind is needed."""
+    servers = story.settings.servers
+    for first in range(servers):
+        down = ((first + offset) % servers + 1 for offset in range((servers - 1) // 2))
+        if crashes := [act_to_text(acts.Crash(server)) for server in down]:
+            statements = (*story.statements, "run 1s", *crashes)
+            yield AttackScript(attrs.evolve(story, statements=statements))
+
+
+def _shortened(finding: SearchFinding, functions: OwnFunctions) -> tuple[Plan, Violation]:
+    """Return a short version of a finding's random run, and its violation."""
     goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, functions)
-    plan = generate_run(seed, goal)
+    plan = generate_run(finding.seed, goal)
     assert plan is not None, "a seed must give the same run again"
     shrinker = Shrinker(plan, goal)
-    deque(islice(shrinker.shrinking(), _SHRINKING_STEPS), maxlen=0)
-    plan, lines, numbers = shrinker.plan, [], count(1)
+    steps = _STUCK_SHRINKING_STEPS if finding.property == LIVENESS.name else _SHRINKING_STEPS
+    deque(islice(shrinker.shrinking(), steps), maxlen=0)
+    violation = run_to_violation(shrinker.plan, goal).violation
+    assert violation is not None, "a plan must give the same run again"
+    return shrinker.plan, violation
+
+
+def _story_of(plan: Plan) -> StoryScript:
+    """Return a random run with passengers as its clients, and with its faults ending after it."""
+    lines, numbers = [], count(1)
     for step in plan.steps:
         act = step.act
         if isinstance(act, acts.Request):

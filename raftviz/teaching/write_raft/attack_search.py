@@ -1,10 +1,11 @@
 """Combine the attacks on a function with its random runs and its examples into one verdict."""
 
 import time
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 
 import attrs
 
+from raftviz.core.properties.properties import LIVENESS
 from raftviz.teaching.write_raft.attack import Attacker
 from raftviz.teaching.write_raft.attack_run import AttackRun, recording_of
 from raftviz.teaching.write_raft.exercises import SURVIVED
@@ -43,18 +44,22 @@ class RuleFailed(SearchFailed):
     is_wrong_example: bool = False
 
 
-def search_with_attacks(attacker: Attacker, search: Search, wrong: str, line: int) -> RuleSearch:
-    """Attack a function, and then make the random runs of ``search``. ``wrong`` tells of a wrong example.
+def search_with_attacks(
+    attacker: Attacker, search: Callable[[str], Search], wrong: str, line: int
+) -> RuleSearch:
+    """Attack a function, and then make the random runs of ``search(wrong)``.
 
-    After the first runs, each progress has the phase ``SURVIVED``, and its ``best`` is the verdict so far.
+    ``wrong`` tells of a wrong example. After the first runs, each progress has the phase ``SURVIVED``,
+    and its ``best`` is the verdict so far.
     """
     began_s, runs = time.monotonic(), 0
     harm = attacker.replay_attacks() or attacker.search(_FIRST_STEPS)
     if harm is None:
-        finding = yield from _random_runs(attacker, search, may_survive=not wrong)
+        wrong = wrong or attacker.wrong_call
+        finding = yield from _random_runs(attacker, search(wrong), may_survive=not wrong)
         runs = finding.runs
         if finding.found:
-            harm = attacker.follow_up(finding.seed)
+            harm = attacker.follow_up(finding)
         elif not wrong:
             harm = attacker.search(_LATER_STEPS)
         if harm is None:
@@ -73,7 +78,9 @@ def _random_runs(attacker: Attacker, search: Search, *, may_survive: bool) -> Se
             return finding
         if progress.best:
             shrinking_steps += 1
-            if progress.best.minimal or shrinking_steps == _SHRINKING_STEPS:
+            # Each attempt to shorten a stuck run waits for seconds of simulated time.
+            is_stuck = progress.best.property == LIVENESS.name
+            if is_stuck or progress.best.minimal or shrinking_steps == _SHRINKING_STEPS:
                 search.close()
                 return progress.best
         elif may_survive and progress.runs >= _FIRST_RUNS:
@@ -90,8 +97,7 @@ def _verdict_without_harm(
 ) -> RuleFinding | RuleFailed:
     if not (finding.found or wrong):
         return _told(attacker, finding, attacker.praise)
-    violation = finding.says if finding.found else ""
-    says = " ".join(filter(None, (NO_HARM, violation, wrong, attacker.cost)))
+    says = " ".join(filter(None, (NO_HARM, wrong, attacker.flaw, attacker.cost)))
     if finding.found:
         return _told(attacker, finding, says)
     return RuleFailed(says, line, run=attacker.repelled, is_wrong_example=True)

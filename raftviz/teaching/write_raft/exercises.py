@@ -30,6 +30,7 @@ from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader, Server
+from raftviz.teaching.write_raft.value_text import wrong_call_sentence
 
 VIOLATES, SURVIVED, ERROR = "violates", "survived", "error"
 """The possible results of a student's rule: a run violates a property, no run does, or the rule cannot be used."""
@@ -63,6 +64,7 @@ class Exercise:
     - ``examples``: the calls that grade the function. All correct solutions have the same results for them,
       and at least one is easy to get wrong. Never change them, because assignments are graded by them.
     - ``preparation``: statements that define variables for the examples.
+    - ``has_one_answer``: whether all correct solutions agree on every call, not just on the examples.
     """
 
     rule: str
@@ -74,6 +76,7 @@ class Exercise:
     sample: str = ""
     examples: tuple[str, ...] = ()
     preparation: str = ""
+    has_one_answer: bool = False
 
 
 _ALL = (
@@ -86,6 +89,7 @@ _ALL = (
         hint="A lower term means the leader is stale, so reject it. The current leader has the same "
         "term as you, and a newer one has a higher term. Accept both.",
         lines=("refuse-old-leader",),
+        has_one_answer=True,
         sample="accepts_leader(3, 3)",
         examples=("accepts_leader(3, 3)", "accepts_leader(3, 4)", "accepts_leader(3, 2)"),
     ),
@@ -99,6 +103,7 @@ _ALL = (
         hint="A server has one vote per term. Say yes if it hasn't voted yet, or if it has already "
         "voted for this same candidate, whose first response may have been lost.",
         lines=("vote-once",),
+        has_one_answer=True,
         sample="may_vote(0, 2)",
         examples=("may_vote(0, 2)", "may_vote(1, 2)", "may_vote(2, 2)"),
     ),
@@ -113,6 +118,7 @@ _ALL = (
         hint="A vote belongs to its term. In a higher term, the server hasn't voted yet. If the term "
         "stays the same, so does the vote, or the server could vote twice.",
         lines=("voted-for",),
+        has_one_answer=True,
         sample="vote_in_term(0, 4, 5)",
         examples=("vote_in_term(3, 4, 5)", "vote_in_term(3, 4, 4)"),
     ),
@@ -145,6 +151,7 @@ _ALL = (
         hint="A higher term makes every server a follower in that term, with no vote yet, whether it "
         "comes in a request or a response. An equal or lower term changes nothing.",
         lines=("step-down", "current-term"),
+        has_one_answer=True,
         sample='state_after_seeing_term(3, 2, "follower", 3, False)',
         examples=(
             'state_after_seeing_term(3, 2, "follower", 3, False)',
@@ -175,6 +182,7 @@ _ALL = (
         "even if your log doesn't match. Don't restart it when you vote no or the leader is stale, or "
         "a server that can't lead could keep you from ever running.",
         lines=("hear-leader", "grant-vote", "time-out"),
+        has_one_answer=True,
         sample='restarts_election_timer("AppendEntries", 3, 3, True)',
         examples=(
             'restarts_election_timer("AppendEntries", 3, 3, True)',
@@ -237,6 +245,7 @@ _ALL = (
         hint="The follower needs an entry at prev_log_index, and its term has to be prev_log_term. It "
         "doesn't have to be the last entry. Index 0 always matches.",
         lines=("entries-match",),
+        has_one_answer=True,
         sample="entries_match(Log.of_terms(1, 1), 2, 1)",
         examples=(
             "entries_match(Log.of_terms(1, 1), 2, 1)",
@@ -320,6 +329,7 @@ _ALL = (
         hint="Compare the last terms first, and the higher one wins. Only if they're equal does the "
         "length matter. Then the candidate's log has to be at least as long as yours.",
         lines=("up-to-date",),
+        has_one_answer=True,
         sample="log_is_up_to_date(Log.of_terms(1), 2, 2)",
         examples=(
             "log_is_up_to_date(Log.of_terms(1, 1), 2, 1)",
@@ -395,7 +405,7 @@ NAMES: dict[str, Any] = {kind.__name__: kind for kind in _TYPES}
 """The classes that a student's file can use without imports, by name."""
 
 
-def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[object]:
+def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[Any]:
     """Run the examples of an exercise with ``function`` as the rule, and yield their results."""
     space: dict[str, Any] = {**NAMES, exercise.rule: function}
     exec(exercise.preparation, space)
@@ -413,16 +423,20 @@ def sample_result(exercise: Exercise) -> object:
     return eval(exercise.sample, {**NAMES, exercise.rule: correct_rule(exercise.rule)})
 
 
-def wrong_example(rule: str, function: Callable[..., Any]) -> str:
+def wrong_example(rule: str, function: Callable[..., Any], *, tells_answer: bool = True) -> str:
     """If the student's function is wrong for an example, return a sentence about the first such example.
 
-    Otherwise, return an empty text.
+    Otherwise, return an empty text. Unless it ``tells_answer``, the sentence keeps Raft's result to itself.
     """
     exercise = EXERCISES.get(rule)
     if exercise is None:
         return ""
     results = zip(results_of(exercise, function), correct_results(exercise), strict=True)
-    for call, (result, expected) in zip(exercise.examples, results, strict=True):
-        if result != expected:
+    calls = zip(exercise.examples, results_of(exercise, lambda *arguments: arguments), strict=True)
+    for (call, arguments), (result, expected) in zip(calls, results, strict=True):
+        if result == expected:
+            continue
+        if tells_answer:
             return f"The example {call} should return {expected!r}, but it returned {result!r}."
+        return wrong_call_sentence(rule, arguments, result)
     return ""

@@ -35,7 +35,7 @@ from raftviz.teaching.write_raft.rule_file import RuleError, WrittenRule, find_r
 from raftviz.teaching.write_raft.storm import run_storm
 from raftviz.teaching.write_raft.value_text import NamedValues, named_arguments
 from raftviz.tools.search.random.search import search_randomly
-from raftviz.tools.search.results import SearchFinding, SearchProgress
+from raftviz.tools.search.results import Search, SearchFinding, SearchProgress
 from raftviz.tools.search.run_plan import ANY_PROPERTY, NO_VARIANT, SearchGoal
 from raftviz.tools.search.search_process import (
     PROCESS_LOST,
@@ -182,16 +182,18 @@ def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
     if isinstance(request, StormRequest):
         return _storm(request, clock)
     rule = _loaded(request, name, line, clock)
-    wrong = wrong_example(name, rule)
-    runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
-    goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {name: rule})
-    search = search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
+    wrong = wrong_example(name, rule, tells_answer=not request.attacks)
+
+    def random_runs(wrong: str) -> Search:
+        runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
+        goal = SearchGoal(NO_VARIANT, ANY_PROPERTY, {name: rule})
+        return search_randomly(goal, seed=request.seed, limit_s=request.limit_s, runs=runs)
+
     # The attacks keep the promises of the exercises, such as complete logs. Other rules have none.
     if request.attacks and name in EXERCISES:
-        return (
-            yield from search_with_attacks(Attacker(name, rule, request.won), search, wrong, line)
-        )
-    finding = yield from search
+        attacker = Attacker(name, rule, request.won)
+        return (yield from search_with_attacks(attacker, random_runs, wrong, line))
+    finding = yield from random_runs(wrong)
     if wrong and not finding.found:
         return RuleFailed(wrong, line, is_wrong_example=True)
     return attrs.evolve(finding, says=f"{finding.says} {wrong}".rstrip())

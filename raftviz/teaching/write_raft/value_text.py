@@ -59,6 +59,12 @@ def call_text(rule: str, arguments: NamedValues) -> str:
     return f"{rule}({', '.join(f'{name}={value}' for name, value in arguments)})"
 
 
+def wrong_call_sentence(rule: str, arguments: Sequence[object], result: object) -> str:
+    """Return a sentence about a wrong result that doesn't give the right one away."""
+    call = call_text(rule, named_arguments(rule, arguments))
+    return f"It returned {value_text(result)} for {call}, which is wrong."
+
+
 @cache
 def _parameters(rule: str) -> tuple[str, ...]:
     return tuple(inspect.signature(correct_rule(rule)).parameters)

@@ -56,7 +56,28 @@ _BARE_MAJORITIES = (
     (5, ("crash S1", "crash S2", "elect S3 with S4 S5")),
 )
 
+# After a common entry, S1 has entries from term 1, and S2 has others from term 2.
+_DIVERGED = (
+    "elect S1 with S2 S3",
+    "request book Ann to S1",
+    "copy S1 -> S2 S3",
+    "request book Bob to S1",
+    "request book Cy to S1",
+    "elect S2 with S1 S3",
+    "request book Dan to S2",
+    "request book Eve to S2",
+)
+
+# Either of them becomes the leader, and can't commit without repairing the other's log.
+_NEEDED_REPAIRS = (
+    (3, (*_DIVERGED, "elect S1 with S3", "crash S3")),
+    (3, (*_DIVERGED, "crash S2", "restart S2", "elect S2 with S3", "crash S3")),
+)
+
 _BY_RULE = {
+    "back_off": _NEEDED_REPAIRS,
+    "entries_match": _NEEDED_REPAIRS,
+    "merge_entries": _NEEDED_REPAIRS,
     "must_persist": ((3, _VOTE_IN_KNOWN_TERM), (3, _REPLACED_ENTRY)),
     "quorum": ((6, _THREE_VOTES), *_BARE_MAJORITIES),
     "replicated_index": ((3, _LEADER_FAR_AHEAD), (7, _THREE_COPIES), *_BARE_MAJORITIES),

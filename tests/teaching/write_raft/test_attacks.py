@@ -20,6 +20,7 @@ from raftviz.teaching.write_raft.rule_search import (
     search_with_rule,
 )
 from raftviz.teaching.write_raft.whiteboard_attacks import whiteboard_attacks
+from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.results import run_search
 from tests.teaching.write_raft.correct_solutions import CORRECT_SOLUTIONS
 from tests.teaching.write_raft.student_code import FILE, StudentCode
@@ -41,6 +42,8 @@ WITHOUT_HARM = {
     "takes_the_upper_middle",
     "returns_0_if_nothing_is_new",
     "lets_a_late_response_lower_the_indexes",
+    # A call in an attack shows it.
+    "forgets_the_vote_only_in_the_next_term",
 }
 
 
@@ -76,6 +79,7 @@ def test_a_typical_mistake_ends_in_harm_that_raft_avoids(name: str) -> None:
 def test_no_attack_harms_a_correct_solution(solution: StudentCode) -> None:
     attacker = Attacker(solution.rule, solution.function)
     assert (attacker.replay_attacks() or attacker.search(300)) is None
+    assert not attacker.wrong_call
 
 
 def test_no_attack_enables_a_bug_of_its_own() -> None:
@@ -169,6 +173,43 @@ def test_a_mistake_that_only_random_runs_catch_is_still_caught() -> None:
         "monotonic_commit_index",
         None,
     )
+
+
+@pytest.mark.long
+def test_a_violation_without_harm_is_told_by_what_went_wrong() -> None:
+    assert "commit index decreased" in checked("decreases_the_commit_index").message
+
+
+@pytest.mark.long
+def test_a_random_run_with_a_stuck_follower_ends_in_a_stuck_cluster() -> None:
+    mistake = CODES["compares_the_last_term_unless_the_log_starts"]
+    search = search_randomly(mistake.goal(), runs=160)
+    finding = next(progress.best for progress in search if progress.best)
+    assert finding.property == "liveness"
+    run = Attacker(mistake.rule, mistake.function).follow_up(finding)
+    assert run is not None
+    assert run.ending.startswith("The cluster is stuck")
+
+
+@pytest.mark.long
+def test_a_wrong_answer_that_no_example_shows_is_named() -> None:
+    result = checked("forgets_the_vote_only_in_the_next_term")
+    assert (result.verdict, result.is_wrong_example) == (ERROR, True)
+    assert "for vote_in_term(voted_for=" in result.message
+
+
+@pytest.mark.long
+def test_a_wrong_example_does_not_give_the_answer_away() -> None:
+    message = checked("ignores_the_match_index").message
+    assert "It returned 2 for back_off(log=Log.of_terms(1, 1, 4, 4), match_index=3," in message
+    assert "should return" not in message
+
+
+@pytest.mark.long
+def test_a_check_without_attacks_tells_the_answer_of_a_wrong_example() -> None:
+    code = CODES["ignores_the_match_index"]
+    result = result_for(RuleRequest(code.text, FILE, code.rule, runs=1, attacks=False))
+    assert "should return 4, but it returned 2" in result.message
 
 
 @pytest.mark.long

@@ -29,6 +29,13 @@ NEED_A_LASTING_FAULT = (
 )
 """Mistakes that random runs miss. The examples show them, and so does ``test_timed_attacks.py``."""
 
+NEED_AN_ATTACK = (
+    "forgets_the_vote_only_in_the_next_term",
+    "keeps_the_vote_as_a_follower",
+    "skips_a_term_that_it_does_not_have",
+)
+"""Mistakes that random runs miss, and that ``test_attacks.py`` covers."""
+
 LATE_MESSAGE = "always_deletes_the_end_of_the_log"
 """A mistake that has an effect if a message arrives late."""
 
@@ -58,7 +65,11 @@ def is_found(code: StudentCode, seeds: Iterable[int]) -> bool:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("mistake", TYPICAL_MISTAKES, ids=lambda mistake: mistake.name)
+@pytest.mark.parametrize(
+    "mistake",
+    [it for it in TYPICAL_MISTAKES if it.name not in NEED_AN_ATTACK],
+    ids=lambda mistake: mistake.name,
+)
 def test_a_typical_mistake_is_found_in_a_few_runs(mistake: StudentCode) -> None:
     if mistake.name in (*HARMLESS, *NEED_A_LASTING_FAULT):
         assert wrong_example(mistake.rule, mistake.function)

@@ -63,6 +63,11 @@ def keeps_the_vote_only_in_a_new_term(voted_for: int, current_term: int, new_ter
     return voted_for if new_term > current_term else 0
 
 
+@mistake_in("vote_in_term")
+def forgets_the_vote_only_in_the_next_term(voted_for: int, current_term: int, new_term: int) -> int:
+    return 0 if new_term == current_term + 1 else voted_for
+
+
 # Is the candidate's log up-to-date?
 
 
@@ -184,6 +189,15 @@ def compares_the_term_of_the_last_entry(log: Log, prev_log_index: int, prev_log_
     return prev_log_index <= log.last_index and log.last_term == prev_log_term
 
 
+@mistake_in("entries_match")
+def compares_the_last_term_unless_the_log_starts(
+    log: Log, prev_log_index: int, prev_log_term: int
+) -> bool:
+    return prev_log_index == 0 or (
+        prev_log_index <= log.last_index and log.last_term == prev_log_term
+    )
+
+
 # How does a follower store new entries?
 
 
@@ -287,6 +301,14 @@ def goes_back_to_the_match_index(
 @mistake_in("back_off")
 def ignores_the_match_index(log: Log, match_index: int, response: AppendEntriesResponse) -> int:
     return response.conflict_index
+
+
+@mistake_in("back_off")
+def skips_a_term_that_it_does_not_have(
+    log: Log, match_index: int, response: AppendEntriesResponse
+) -> int:
+    older = [entry.index + 1 for entry in log if entry.term <= response.conflict_term]
+    return max(match_index + 1, max(older, default=response.conflict_index))
 
 
 # Which entries does a majority store?
@@ -427,6 +449,15 @@ def keeps_its_role_in_a_higher_term(
 ) -> tuple[int, int, str]:
     if message_term > current_term:
         return message_term, 0, role
+    return current_term, voted_for, role
+
+
+@mistake_in("state_after_seeing_term")
+def keeps_the_vote_as_a_follower(
+    current_term: int, voted_for: int, role: str, message_term: int, is_response: bool
+) -> tuple[int, int, str]:
+    if message_term > current_term:
+        return message_term, voted_for if role == "follower" else 0, "follower"
     return current_term, voted_for, role
 
 
