@@ -52,7 +52,7 @@ UNUSABLE = {
     "changes its mind later": (
         "n = []\ndef may_vote(v, c): n.append(1); return len(n) < 900 and v in (0, c)", 2, "",
     ),
-    "is wrong only for an example": ("x = 1\ndef may_vote(v, c): return v == 0", 2, "may_vote(2, 2)"),
+    "is wrong only for an example": ("x = 1\ndef may_vote(v, c): return v == 0", 2, "may_vote(voted_for=2, candidate_id=2)"),
 }  # fmt: skip
 """Files with the expected line of the mistake and a part of the message."""
 
