@@ -44,7 +44,8 @@ def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
     """Return the story of a run, with a sentence for each move. It tells what servers do, but not why."""
     # The violations on the way to the harm would tell the rule that the student has broken.
     harms = (*(harm.name for harm in HARMS), run.violated) if run.is_harm else ()
-    played = _watched(open_run(run), attrs.evolve(_TRIAL, hides_rafts_rules=True), harms)
+    secrecy = attrs.evolve(_TRIAL, hides_rafts_rules=True)
+    played = _watched(open_run(run), secrecy, harms, tells_effects=not is_storm)
     played.pace = max(1.0, played.length_s / (STORM_S if is_storm else ATTACK_S))
     return SideStory(played, _STORM_OPENING if is_storm else _OPENING, run.ending)
 
@@ -58,11 +59,12 @@ def calm_cluster() -> ContinuationSession:
 
 
 def _watched(
-    session: Session, secrecy: Secrecy, harms: Collection[str] = ()
+    session: Session, secrecy: Secrecy, harms: Collection[str] = (), *, tells_effects: bool = True
 ) -> ContinuationSession:
     """Return a whole run as scenes that the student can only watch. Each action begins a scene.
 
-    The run only shows violations of the properties that ``harms`` names.
+    The run only shows violations of the properties that ``harms`` names. Without ``tells_effects``, a
+    scene's sentence only names its action, since a long scene would otherwise tell what hasn't happened yet.
     """
     session.go_to_end()
     branch, history = session.branch, session.history
@@ -73,7 +75,11 @@ def _watched(
     stops = [*(Cursor(branch, count, branch.time_at(count)) for count in counts), session.cursor]
     moments = [Moment(history, branch, stop.count, int(stop.time_us)) for stop in stops]
     texts = [
-        move_text(before, after, is_decisive=after is moments[-1])
+        move_text(
+            before,
+            after if tells_effects else _after_action(before),
+            is_decisive=after is moments[-1],
+        )
         for before, after in pairwise(moments)
     ]
     checker = session.checker.without_violations(but=harms)
@@ -82,6 +88,11 @@ def _watched(
     staging = attrs.evolve(WATCHED_STORY, withholds_rule=True)
     played.spoilers.staged = lambda: staging
     return played
+
+
+def _after_action(before: Moment) -> Moment:
+    count = before.count + 1
+    return Moment(before.history, before.branch, count, before.branch.time_at(count))
 
 
 def _is_move(record: Record) -> bool:

@@ -281,3 +281,8 @@ def test_harm_in_the_storm_leads_to_the_blamed_exercise(
     with qtbot.waitSignal(card.exercise_wanted) as wanted:
         click(card, "blamed-exercise")
     assert wanted.args == [RULE]
+
+
+def test_the_storms_captions_do_not_announce_later_elections() -> None:
+    story = attack_story(run_storm({"may_vote": RULES.may_vote}), is_storm=True)
+    assert not any("wins" in str(text) for text in story.run.texts)
