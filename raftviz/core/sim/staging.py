@@ -75,6 +75,8 @@ class Staging:
     """What an author shows in place of the stage. Its class is in a higher layer, so read it with ``diagram_of``."""
     withholds_rule: bool = False
     """Whether students will have to find a rule later in the lesson, so that no mistake names it."""
+    offers_why: bool = True
+    """Whether the caption links to *Why?*."""
 
     @property
     def is_prepared(self) -> bool:

@@ -70,8 +70,8 @@ class BlamedCall:
     def evidence(self) -> str:
         """Why this call is to blame."""
         if self.is_repeated:
-            return "It took several answers to do the harm. With Raft's answers from this call on, it doesn't happen."
-        return "With Raft's answer to this one call, the harm doesn't happen."
+            return "This answer causes the harm, together with some later ones."
+        return "This one answer causes the harm."
 
 
 @attrs.frozen

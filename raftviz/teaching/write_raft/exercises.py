@@ -111,10 +111,11 @@ _ALL = (
         "vote_in_term",
         "What happens to the vote in a new term?",
         "§5.1, Figure 2",
-        task="Return who this server has voted for once it's a follower in new_term, or 0 for "
+        task="A server becomes a follower. Return its new voted_for: a server's id, or 0 for "
         "nobody.\n\n"
-        "voted_for is its vote in current_term, or 0. new_term is either higher than current_term "
-        "or the same, as when a candidate loses an election.",
+        "Until now, its term was current_term and its vote was voted_for. From now on, its term is "
+        "new_term. That's usually higher, but it's the same term if the server has just lost an "
+        "election.",
         hint="A vote belongs to its term. In a higher term, the server hasn't voted yet. If the term "
         "stays the same, so does the vote, or the server could vote twice.",
         lines=("voted-for",),
@@ -205,7 +206,8 @@ _ALL = (
         "servers. The index where you stop is on all of them. With four servers, that's the third "
         "one.",
         lines=("commit",),
-        sample="replicated_index(Leader(next_index={}, match_index={1: 5}, flow={}), Configuration((1,)))",
+        sample="replicated_index(Leader(next_index={2: 6, 3: 6}, match_index={1: 7, 2: 5, 3: 5}, "
+        "flow={}), Configuration((1, 2, 3)))",
         examples=(
             "replicated_index(leader, Configuration((1, 2, 3)))",
             "replicated_index(leader_of_4, Configuration((1, 2, 3, 4)))",
@@ -263,13 +265,14 @@ _ALL = (
         "response may have arrived late, and the leader shouldn't resend what it doesn't have to.\n\n"
         "log is the leader's log, and match_index is the last index the follower is known to have. "
         "Going back one entry at a time is slow, so the follower says where to retry in "
-        "response.conflict_index. That's just past the end of a short log, or else its first entry "
-        "from response.conflict_term, the term that didn't match.",
+        "response.conflict_index. If its log is too short, that's just past its last entry, and "
+        "response.conflict_term is 0. Otherwise, conflict_term is the term that didn't match, and "
+        "conflict_index is its first entry from that term.",
         hint="Retry from conflict_index, but never from match_index or below. The follower already has "
         "those entries, so a rejection that points there is an old one.",
         lines=("back-off",),
-        sample="back_off(Log.of_terms(1, 1), 0, AppendEntriesResponse(term=1, success=False, "
-        "conflict_index=1))",
+        sample="back_off(Log.of_terms(1, 1, 2, 2), 0, AppendEntriesResponse(term=2, success=False, "
+        "conflict_index=2))",
         examples=(
             "back_off(Log.of_terms(1, 1, 4, 4), 1, response)",
             "back_off(Log.of_terms(1, 1, 4, 4), 3, response)",
@@ -416,6 +419,11 @@ def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[Any
 def correct_results(exercise: Exercise) -> Iterator[object]:
     """Yield the correct result of each example of an exercise."""
     return results_of(exercise, correct_rule(exercise.rule))
+
+
+def sample_arguments(exercise: Exercise) -> tuple[object, ...]:
+    """Return the arguments of an exercise's ``sample``."""
+    return tuple(eval(exercise.sample, {**NAMES, exercise.rule: lambda *arguments: arguments}))
 
 
 def sample_result(exercise: Exercise) -> object:

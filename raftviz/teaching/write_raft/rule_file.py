@@ -55,11 +55,29 @@ _REASONS = {
 }
 """Our sentences, by a regular expression that matches the text of every Python version."""
 
+_SLIPS = {
+    r"===|!==": "compare two values with “==” or “!=”",
+    r"=>": "write “>=” instead of “=>”",
+    r"=<": "write “<=” instead of “=<”",
+    r"<>|=!": "write “!=” for “is not equal to”",
+    r"&&": "write “and” instead of “&&”",
+    r"\|\|": "write “or” instead of “||”",
+    r"!(?!=)": "write “not” instead of “!”",
+    r"\belse +if\b": "write “elif” instead of “else if”",
+}
+"""Our sentences for what Python doesn't name, by a regular expression that matches the line's code."""
+
+_STRING_OR_COMMENT = re.compile(r"""(["']).*?(\1|$)|#.*""")
+
 
 def reason_of(error: Exception) -> str:
     """Return why ``compile`` raised this exception. The text is the same in all Python versions."""
     if isinstance(error, MemoryError | RecursionError):
         return NESTED_TOO_DEEPLY
+    code = _STRING_OR_COMMENT.sub('""', getattr(error, "text", None) or "")
+    for pattern, reason in _SLIPS.items():
+        if re.search(pattern, code):
+            return reason
     text = getattr(error, "msg", str(error))
     for pattern, reason in _REASONS.items():
         if found := re.search(pattern, text):

@@ -9,6 +9,8 @@ from collections.abc import Callable, Generator
 from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.session.session import Session
+from raftviz.core.session.undo import Cursor
+from raftviz.raft.sentences import Text
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
 from raftviz.ui.base.widgets.chunked_task import BackgroundTask
@@ -54,6 +56,7 @@ class StoryPlayer(QObject):
         """The session that the user sees while waiting for the story."""
         self._stops: StoryStops | None = None
         self._announced: object = None
+        self._remark: tuple[Cursor, Text] | None = None
         self.told_moves = 0
         """The number of moves that the user has seen or skipped. Going back does not lower it."""
         self.endings: EndingsView | None = None
@@ -152,6 +155,11 @@ class StoryPlayer(QObject):
             self.put_on_stage(stops.story.run)
             stops.play_from(number)
             self._update_window()
+
+    def remark_here(self, text: Text) -> None:
+        """Replace the story's sentence until the run moves."""
+        self._remark = self._controller.session.cursor, text
+        self._follow()
 
     def leave(self) -> None:
         """Stop searching, and show the open session again."""
@@ -315,7 +323,13 @@ class StoryPlayer(QObject):
             self.endings.view.other_run.clicked.connect(self.changed)
             self.endings.view.tabs.page_chosen.connect(self.changed)
             self.endings.cover()
-        if stops and (caption := stops.given_caption or _NO_WORDS) != controller.given_caption:
+        if self._remark and self._remark[0] != controller.session.cursor:
+            self._remark = None
+        remark = self._remark[1] if self._remark else ""
+        if (
+            stops
+            and (caption := remark or stops.given_caption or _NO_WORDS) != controller.given_caption
+        ):
             controller.show_given_caption(caption)
         if stops:
             self.told_moves = max(self.told_moves, stops.shown_moves)

@@ -52,6 +52,12 @@ def test_a_parser_without_memory_has_one_explanation(text: str) -> None:
         ("break", "“break”"),
         ("continue", "“continue”"),
         ("if x = 1: pass", "“==”"),
+        ("y = a => b", "“>=”"),
+        ("if a =< b: pass", "“<=”"),
+        ("y = a && b", "“and”"),
+        ("y = a || b", "“or”"),
+        ("y = !a", "“not”"),
+        ("y = ('=>'  # &&", "“(”"),
     ],
 )
 def test_the_explanation_names_the_wrong_part_of_the_code(code: str, value: str) -> None:

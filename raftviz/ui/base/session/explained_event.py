@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 
+import attrs
 from PySide6.QtCore import QObject, QTimer, Signal
 
 from raftviz.core.explain.captions.caption import (
@@ -83,6 +84,10 @@ class ExplainedEventFollower(QObject):
     @property
     def caption(self) -> Caption:
         """The sentence below the stage, and its subject."""
+        caption, staging = self._chosen_caption(), self._player.session.staging
+        return caption if staging.offers_why else attrs.evolve(caption, is_summary=True)
+
+    def _chosen_caption(self) -> Caption:
         session = self._player.session
         if self._asked:
             return argument_caption(*self._asked)

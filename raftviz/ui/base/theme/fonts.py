@@ -11,6 +11,9 @@ from raftviz.ui.base.theme.sizes import DETAIL_PX
 CODE_POINTS = 8.5
 """The normal text size of source code, for ``mono_font``."""
 
+EXERCISE_CODE_POINTS, TYPED_CODE_POINTS = 9.5, 10.5
+"""The text size of the code around an exercise, and of the code that the student types."""
+
 _REFERENCE_POINTS = 9
 
 _scale = [1.0]

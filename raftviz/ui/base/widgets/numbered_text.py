@@ -15,6 +15,9 @@ ERROR, WARNING = "✕", "!"
 class NumberedTextEdit(QPlainTextEdit):
     """Edits source text. ``name`` is its name for screen readers."""
 
+    points = CODE_POINTS
+    """The text size, for ``mono_font``."""
+
     def __init__(self, name: str) -> None:
         super().__init__()
         self.marks: list[tuple[QTextCursor, str]] = []
@@ -36,7 +39,7 @@ class NumberedTextEdit(QPlainTextEdit):
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme and the current text size."""
         self._theme = theme
-        self.setFont(mono_font(CODE_POINTS))
+        self.setFont(mono_font(self.points))
         self._place_margin()
         self.show_marks(self.marks)
 

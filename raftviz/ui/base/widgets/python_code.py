@@ -23,9 +23,11 @@ def colored(source: Source, theme: Theme) -> str:
     return heading + code_block(source.text, theme)
 
 
-def code_block(code: str, theme: Theme, *, on_slide: bool = False) -> str:
+def code_block(
+    code: str, theme: Theme, *, on_slide: bool = False, points: float = CODE_POINTS
+) -> str:
     """Return Python code as HTML in which long lines are wrapped. On a slide, it grows with the text."""
-    font = mono_font(CODE_POINTS)
+    font = mono_font(points)
     size = "medium" if on_slide else f"{font.pointSizeF():g}pt"
     style = f"font-family: '{font.family()}'; font-size: {size}"
     return (

@@ -85,11 +85,15 @@ class AttackStage(QObject):
 
     def show_call(self, run: "AttackRun", *, is_storm: bool = False) -> None:
         """Go to the event of the call that a run blames, and outline its server."""
+        from raftviz.ui.teaching.write_raft.attack_story import call_caption
+
         assert run.call is not None
         self.run, self._is_storm = run, is_storm
-        self._load(run).show(at_end=True)
+        player = self._load(run)
+        player.show(at_end=True)
         self._controller.show_event(run.call.event)
         self._at_call = self._controller.session.cursor
+        player.remark_here(call_caption(run.call))
         self._stage.set_highlighted(frozenset({PickedServer(run.call.server)}), _HIGHLIGHTER)
         self._follow()
 

@@ -14,7 +14,8 @@ from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy
 from raftviz.core.sim.staging import WATCHED_STORY
-from raftviz.teaching.write_raft.attack_run import AttackRun, open_run
+from raftviz.raft.sentences import Phrase
+from raftviz.teaching.write_raft.attack_run import AttackRun, BlamedCall, open_run
 from raftviz.tools.consequences.future import HARMS
 from raftviz.ui.stories.session import ContinuationSession
 from raftviz.ui.stories.story import SideStory, generated_caption
@@ -48,6 +49,13 @@ def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
     played = _watched(open_run(run), secrecy, harms, tells_effects=not is_storm)
     played.pace = max(1.0, played.length_s / (STORM_S if is_storm else ATTACK_S))
     return SideStory(played, _STORM_OPENING if is_storm else _OPENING, run.ending)
+
+
+def call_caption(call: BlamedCall) -> Phrase:
+    """Return the sentence for the event of a blamed call."""
+    return generated_caption(
+        f"Here {call.server_name} calls your function, which returns {call.returned}."
+    )
 
 
 def calm_cluster() -> ContinuationSession:
@@ -85,7 +93,7 @@ def _watched(
     checker = session.checker.without_violations(but=harms)
     played = ContinuationSession(checker, stops, texts, secrecy)
     played.harms += tuple(violation.property for violation in checker.violations)
-    staging = attrs.evolve(WATCHED_STORY, withholds_rule=True)
+    staging = attrs.evolve(WATCHED_STORY, withholds_rule=True, offers_why=False)
     played.spoilers.staged = lambda: staging
     return played
 

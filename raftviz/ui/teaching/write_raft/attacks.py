@@ -41,6 +41,8 @@ class AttackOutcome:
     """Whether the function has survived an attack that beat an earlier version of it."""
     is_final: bool = True
     """False if the function has survived the stored attacks, but not all random runs yet."""
+    is_late: bool = False
+    """Whether the random runs have found a mistake in code that already counted as solved."""
 
 
 def _start_process(request: "RuleRequest") -> Computation:
@@ -107,6 +109,12 @@ class Attacks(QObject):
         """The rules whose present code has survived its attacks."""
         results = {name: self._present_result(name) for name in self._rules}
         return {name for name, result in results.items() if result and result.verdict == SURVIVED}
+
+    @property
+    def late_failures(self) -> list[str]:
+        """The rules whose present code counted as solved, until the random runs found a mistake."""
+        outcomes = self._outcomes.items()
+        return [name for name, outcome in outcomes if outcome.is_late and not outcome.is_earlier]
 
     @property
     def can_storm(self) -> bool:
@@ -283,11 +291,16 @@ class Attacks(QObject):
         self._judge_next()
 
     def _keep(self, job: BackgroundJob, result: "RuleResult", *, is_final: bool = True) -> None:
+        if result.verdict != SURVIVED and result.run and not result.run.is_harm:
+            result = attrs.evolve(result, run=None)  # A happy ending would contradict the verdict.
         name, run = result.name, result.run
         # A quiet verdict only takes the stage if it replaces an outcome, as after a save in another editor.
         is_awaited = name == self.subject and (job is self._watched or name in self._outcomes)
         is_repair = result.verdict == SURVIVED and name in self._won
-        self._outcomes[name] = AttackOutcome(result, is_repair=is_repair, is_final=is_final)
+        is_late = result.verdict in (VIOLATES, ERROR) and name in self.survivors
+        self._outcomes[name] = AttackOutcome(
+            result, is_repair=is_repair, is_final=is_final, is_late=is_late
+        )
         if run and run.is_harm:
             self._won[name] = run.script
         if is_awaited and run and (job is self._watched or self.stage.is_shown):

@@ -8,6 +8,7 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QTextCursor
 from raftviz.teaching.write_raft.function_text import INDENT
 from raftviz.ui.base.qt.menu_keys import keep_from_shortcuts
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.fonts import TYPED_CODE_POINTS
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.numbered_text import ERROR, NumberedTextEdit
 from raftviz.ui.base.widgets.python_code import PythonHighlighter
@@ -18,7 +19,8 @@ _TABS = (_Key.Key_Tab, _Key.Key_Backtab)
 _COMMAND = _Modifier.ControlModifier | _Modifier.AltModifier | _Modifier.MetaModifier
 _OWN_SHORTCUTS = (_Standard.Undo, _Standard.Redo, _Standard.Save)
 _ENDS_BLOCK = re.compile(r"\s*(return|raise|break|continue|pass)\b")
-_FEWEST_LINES, _USUAL_LINES = 5, 10
+_FEWEST_LINES, _USUAL_LINES = 2, 10
+_FRAME_PX = 22
 
 KEYS_HELP = "Tab indents. To leave the editor, press Esc and then Tab."
 
@@ -31,6 +33,8 @@ class CodeEditor(NumberedTextEdit):
     submitted = Signal()
     save_wanted = Signal()
 
+    points = TYPED_CODE_POINTS
+
     def __init__(self) -> None:
         super().__init__("Your code")
         self.setAccessibleDescription(KEYS_HELP)
@@ -41,6 +45,7 @@ class CodeEditor(NumberedTextEdit):
         self._known = ""
         """The text when it was last set or reported. Qt also reports new colors as a change."""
         self.textChanged.connect(self._report)
+        self.blockCountChanged.connect(self.updateGeometry)
 
     def set_theme(self, theme: Theme) -> None:
         """Apply a theme and the current text size."""
@@ -73,11 +78,15 @@ class CodeEditor(NumberedTextEdit):
 
     @guarded(default=QSize())
     def minimumSizeHint(self) -> QSize:
-        return QSize(0, _FEWEST_LINES * self.fontMetrics().lineSpacing())
+        return self._size_for(min(self.blockCount(), 2 * _FEWEST_LINES))
 
     @guarded(default=QSize())
     def sizeHint(self) -> QSize:
-        return QSize(0, _USUAL_LINES * self.fontMetrics().lineSpacing())
+        """Ask only for the lines with code. The editor gets empty lines from the room that's left."""
+        return self._size_for(min(self.blockCount(), _USUAL_LINES))
+
+    def _size_for(self, lines: int) -> QSize:
+        return QSize(0, max(lines, _FEWEST_LINES) * self.fontMetrics().lineSpacing() + _FRAME_PX)
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:

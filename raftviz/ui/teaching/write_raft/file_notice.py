@@ -1,5 +1,6 @@
 """The note below the editor that says why the student's code isn't saved or isn't running."""
 
+import re
 from collections.abc import Callable
 from functools import partial
 
@@ -14,6 +15,12 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.plain_text import with_full_stop
 from raftviz.ui.teaching.write_raft.controller import LabController
+
+NO_PRINTING = (
+    "print() shows nothing here, because your function runs thousands of times. "
+    "To see a value, use “raise ValueError(value)”."
+)
+_PRINTS = re.compile(r"^[^#\n]*\bprint\(", re.MULTILINE)
 
 
 @attrs.frozen
@@ -117,7 +124,7 @@ def _remark(lab: LabController) -> _Notice:
     if file.function(rule).is_repeated:
         text = f"{name} defines {rule} more than once. This is the last one, which Python uses."
         return _Notice(text, tone="muted")
-    return _Notice()
+    return _Notice(NO_PRINTING, tone="muted") if _PRINTS.search(file.code(rule)) else _Notice()
 
 
 def _sentence(clause: str, name: str) -> str:

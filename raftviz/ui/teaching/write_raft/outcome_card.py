@@ -20,7 +20,7 @@ from raftviz.teaching.write_raft.exercises import (
 from raftviz.teaching.write_raft.rule_search import RuleResult
 from raftviz.teaching.write_raft.value_text import NamedValues
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.ui.base.theme.fonts import EXERCISE_CODE_POINTS, mono_font
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
@@ -34,10 +34,11 @@ from raftviz.ui.teaching.write_raft.attacks import AttackOutcome, Attacks
 ATTACKING, STORMING = "raftviz is attacking your function…", "Your Raft is in the storm…"
 EARLIER = "Before your last edit:"
 UNWRITTEN = "Write the function first, and then attack it."
-REPAIRED, WITHSTOOD = "The attack that beat you fails now.", "Your function survived every attack."
+REPAIRED = "Solved! The attack that beat you fails now."
+WITHSTOOD = "Solved! Your function survived every attack."
 STILL_COUNTS = "Your assignment is graded without attacks, and your function passes its tests."
 ALL_SURVIVED = "All your functions have survived. Can they run a cluster together?"
-SO_FAR = "raftviz is still trying it in random runs."
+LATE = "raftviz kept testing {rule} and found a mistake after all."
 WHOLE_RAFT = (
     "When you write a whole implementation, raftviz can check it rule by rule, here or with "
     "“raftviz check” in a terminal."
@@ -47,14 +48,19 @@ _CHECK_GUIDE = "check-your-raft"
 
 
 class OutcomeCard(QWidget):
-    """Shows the last outcome of one exercise, or of the storm. It's empty before the first attack."""
+    """Shows the last outcome of one exercise, or of the storm. It's empty before the first attack.
 
+    Its owner places ``buttons``, so that they stay in view when the card scrolls.
+    """
+
+    grew = Signal()
+    """Emitted when the student has asked for more text, which should come into view."""
     next_wanted = Signal()
     """Emitted when the student wants the next exercise."""
     line_wanted = Signal(int)
     """Emitted with the number of a line in the student's file."""
     exercise_wanted = Signal(str)
-    """Emitted with the rule that has caused harm in the storm."""
+    """Emitted with the rule that has caused harm in the storm, or in a late random run."""
 
     def __init__(self, context: AppContext, attacks: Attacks) -> None:
         super().__init__()
@@ -67,8 +73,10 @@ class OutcomeCard(QWidget):
         self._opened_call: BlamedCall | None = None
         """The call for which the student has clicked *Show where*."""
         self._shown: tuple[object, ...] = ()
-        self._content = QWidget()
+        self.buttons = QWidget()
+        self._content, self._row = QWidget(), FlowRow()
         self._column = column_layout(self, self._content, margins=0)
+        self._button_column = column_layout(self.buttons, self._row, margins=0)
         attacks.changed.connect(self.refresh)
         self._stage.changed.connect(self.refresh)
 
@@ -101,6 +109,7 @@ class OutcomeCard(QWidget):
             outcome,
             attacks.is_attacking(self._subject),
             attacks.can_storm,
+            attacks.late_failures,
             attacks.results.get(rule),
             outcome and self._stage.is_playing(outcome.result.run),
             rule in self._hinted,
@@ -109,17 +118,22 @@ class OutcomeCard(QWidget):
         )
         if shown != self._shown:
             self._shown = shown
-            self._replace_content([*self._parts(outcome)])
+            self._replace_content([*self._parts(outcome), *self._late_failures()])
 
     def _replace_content(self, parts: Sequence[QWidget]) -> None:
-        old, self._content = self._content, QWidget()
-        if any(button.hasFocus() for button in old.findChildren(QPushButton)):
+        if any(button.hasFocus() for button in self._row.findChildren(QPushButton)):
             self.setFocus()  # Otherwise Qt chooses the editor, and the next key would change the code.
-        column_layout(self._content, *parts, margins=0, spacing=6)
+        for old in (self._content, self._row):
+            old.setParent(None)
+            old.deleteLater()
+        buttons = [part for part in parts if isinstance(part, QPushButton)]
+        texts = [part for part in parts if part not in buttons]
+        self._content, self._row = QWidget(), FlowRow(*buttons)
+        column_layout(self._content, *texts, margins=0, spacing=6)
         self._column.addWidget(self._content)
-        old.setParent(None)
-        old.deleteLater()
+        self._button_column.addWidget(self._row)
         self._content.show()
+        self._row.show()
 
     # The parts of the card
 
@@ -132,7 +146,7 @@ class OutcomeCard(QWidget):
             return
         elif self._stage.is_playing(outcome.result.run):
             yield _verdict(busy)
-            yield FlowRow(small_button("skip-attack", "Skip", self._stage.skip, "Go to the end."))
+            yield small_button("skip-attack", "Skip", self._stage.skip, "Go to the end.")
         elif outcome.result.message == NOT_WRITTEN:
             if not outcome.is_earlier:
                 yield _verdict(UNWRITTEN)
@@ -146,9 +160,19 @@ class OutcomeCard(QWidget):
             else:
                 yield from self._success(outcome)
 
+    def _late_failures(self) -> Iterator[QWidget]:
+        """Tell of mistakes in exercises that the student has left as solved."""
+        for rule in self._attacks.late_failures:
+            if rule != self._rule:
+                yield _named("late", text_label(LATE.format(rule=rule), tone="broken"))
+                go_back, title = partial(self.exercise_wanted.emit, rule), exercise_of(rule).title
+                yield small_button("late-exercise", f"Fix {rule}", go_back, title)
+
     def _failure(self, outcome: AttackOutcome) -> Iterator[QWidget]:
         result, buttons = outcome.result, list[QPushButton]()
         is_present = not (outcome.is_earlier or result.verdict == NOT_CHECKED)
+        if outcome.is_late and is_present:
+            yield _named("late", text_label(LATE.format(rule=result.name)))
         yield _verdict(_failure_text(result), "broken" if is_present else "")
         if result.arguments:
             yield _named("arguments", _code(_argument_lines(result.arguments)))
@@ -176,15 +200,13 @@ class OutcomeCard(QWidget):
         graded = self._attacks.results.get(self._subject)
         if graded and graded.verdict == SURVIVED:
             yield _named("still-counts", text_label(STILL_COUNTS, tone="muted"))
-        yield FlowRow(*buttons)
+        yield from buttons
 
     def _success(self, outcome: AttackOutcome) -> Iterator[QWidget]:
         run, buttons = outcome.result.run, self._watch_buttons(outcome)
         headline = REPAIRED if outcome.is_repair and run else WITHSTOOD
         text = f"{headline} {run.ending}" if run else headline
         yield _verdict(text, "" if outcome.is_earlier else "good")
-        if not (outcome.is_final or outcome.is_earlier):
-            yield text_label(SO_FAR, tone="muted")
         if self._attacks.can_storm:
             yield text_label(ALL_SURVIVED)
             tip = "Run all your functions through crashes and partitions."
@@ -192,7 +214,7 @@ class OutcomeCard(QWidget):
         elif not outcome.is_earlier:
             go_on = self.next_wanted.emit
             buttons.insert(0, _primary("next-exercise", "Next exercise", go_on, ""))
-        yield FlowRow(*buttons)
+        yield from buttons
         if self._rule in EXERCISES and (lines := EXERCISES[self._rule].lines):
             show = partial(self._context.show_in_panel, PanelId.RULES)
             yield FigureExcerpt(lines, self._theme, show)
@@ -203,11 +225,9 @@ class OutcomeCard(QWidget):
         yield _verdict(text, "" if outcome.is_earlier else "good")
         yield text_label(WHOLE_RAFT)
         guide = partial(show_guides, self._context, _CHECK_GUIDE)
-        yield FlowRow(
-            _primary("check-after-storm", check.text(), check.trigger, check.statusTip()),
-            small_button("check-guide", "Read the guide", guide, "Find out how the check works."),
-            *self._watch_buttons(outcome),
-        )
+        yield _primary("check-after-storm", check.text(), check.trigger, check.statusTip())
+        yield small_button("check-guide", "Read the guide", guide, "Find out how the check works.")
+        yield from self._watch_buttons(outcome)
 
     def _watch_buttons(self, outcome: AttackOutcome) -> list[QPushButton]:
         if outcome.result.run is None:
@@ -221,10 +241,12 @@ class OutcomeCard(QWidget):
         self._opened_call = run.call
         self._stage.show_call(run, is_storm=self._is_storm)
         self.refresh()
+        self.grew.emit()
 
     def _hint(self) -> None:
         self._hinted.add(self._rule)
         self.refresh()
+        self.grew.emit()
 
     def _leave_storm(self, rule: str) -> None:
         """Open the blamed exercise. The card keeps the storm's call, since the student is about to fix it."""
@@ -258,7 +280,7 @@ def _verdict(text: str, tone: str = "") -> QLabel:
 
 def _code(text: str) -> QLabel:
     label = text_label(text)
-    label.setFont(mono_font(CODE_POINTS))
+    label.setFont(mono_font(EXERCISE_CODE_POINTS))
     label.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
     return label
 

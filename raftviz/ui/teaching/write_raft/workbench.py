@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject, QSize
+from PySide6.QtCore import QEvent, QObject, QSize, QTimer
 from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QWidget
 
 from raftviz.system.text_rules import elided
@@ -10,7 +10,7 @@ from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN,
 from raftviz.teaching.write_raft.student_file import StudentFile
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.theme.fonts import changed_font
+from raftviz.ui.base.theme.fonts import EXERCISE_CODE_POINTS, changed_font
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.base.widgets.buttons import link_button, push_button, small_button
@@ -30,8 +30,10 @@ from raftviz.ui.teaching.write_raft.workbench_menus import (
 )
 
 _TITLE_SCALE = 1.35
-_FEWEST_RESULT_LINES = 4
+_FEWEST_RESULT_LINES = 6
 _LONGEST_FILE_NAME = 20
+_LAYOUT_MS = 50
+"""The time for nested layouts to settle."""
 
 
 class _ResultArea(PageArea):
@@ -44,6 +46,16 @@ class _ResultArea(PageArea):
         self.setWidget(self._page)
         self.setAccessibleName("Result")
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Maximum)
+        self._settling = QTimer(self, singleShot=True, interval=_LAYOUT_MS)
+        self._settling.timeout.connect(self._scroll_to_end)
+
+    def show_end(self) -> None:
+        """Scroll to the end, once the new contents have their height."""
+        self._settling.start()
+
+    @guarded
+    def _scroll_to_end(self) -> None:
+        self.verticalScrollBar().setValue(self.verticalScrollBar().maximum())
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -103,7 +115,9 @@ class Workbench(QWidget):
         for button in (self.exercises, self.file_button):
             button.setProperty("small", "true")
         self.notice, self.card = FileNotice(lab), OutcomeCard(context, lab.attacks)
+        self._result = _ResultArea(self.notice, self.card)
         self._lay_out()
+        self.card.grew.connect(self._result.show_end)
         self.notice.version_chosen.connect(self._resolve)
         self.card.next_wanted.connect(self._open_next_unsolved)
         self.card.line_wanted.connect(self._go_to_line)
@@ -118,11 +132,13 @@ class Workbench(QWidget):
             6,
             self.header,
             self._stack,
-            _ResultArea(self.notice, self.card),
+            self._result,
+            self.card.buttons,
             row_layout(None, self.attack_button, None, self.file_button, spacing=6),
             margins=(14, 4, 14, 8),
             spacing=6,
         )
+        self.card.buttons.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
 
     @property
     def editor(self) -> CodeEditor:
@@ -157,6 +173,10 @@ class Workbench(QWidget):
         if self.focusProxy() is not self.editor:
             self._tells_mistake = False
             self._stack.setCurrentWidget(self.editor)
+            for editor in self._editors.values():  # A stack is as high as its highest page.
+                policy = QSizePolicy.Policy
+                height = policy.Expanding if editor is self.editor else policy.Ignored
+                editor.setSizePolicy(policy.Expanding, height)
             self.setFocusProxy(self.editor)
             if had_focus:
                 self.editor.setFocus()
@@ -169,6 +189,9 @@ class Workbench(QWidget):
         self.back.setText(f"Back to {lab.origin.value}" if lab.origin else "")
         self.notice.refresh(tells_mistake=self._tells_mistake)
         self.card.show_exercise(rule)
+        has_mistake = self._tells_mistake and file is not None and rule in file.mistakes
+        for part in (self.card, self.card.buttons):  # The last verdict is about other code.
+            part.setVisible(not has_mistake)
 
     def _add_editor(self, rule: str) -> None:
         editor = self._editors[rule] = CodeEditor()
@@ -191,7 +214,8 @@ class Workbench(QWidget):
         self.next.setEnabled(0 < number < len(rules))
         self.title.setText(exercise_of(rule).title)
         self.prompt.show_exercise(rule, self._theme)
-        set_html(self.header, code_block(_on_one_line(header), self._theme))
+        code = code_block(_on_one_line(header), self._theme, points=EXERCISE_CODE_POINTS)
+        set_html(self.header, code)
 
     def _show_code(self, file: StudentFile | None, rule: str) -> None:
         editor, name = self.editor, file.path.name if file else "No file"

@@ -23,7 +23,8 @@ from raftviz.ui.base.activities import Activity, Occupation
 from raftviz.ui.panels.rules.excerpt import FigureExcerpt
 from raftviz.ui.panels.rules.trace_panel import shown_trace
 from raftviz.ui.panels.why.page import FIND_IT_YOURSELF
-from raftviz.ui.teaching.write_raft.attack_story import ATTACK_S, attack_story
+from raftviz.ui.stage.caption.widget import CaptionWidget
+from raftviz.ui.teaching.write_raft.attack_story import ATTACK_S, attack_story, call_caption
 from raftviz.ui.teaching.write_raft.outcome_card import EARLIER, REPAIRED, OutcomeCard
 from tests.ui.teaching.write_raft.attack_processes import (
     OTHER,
@@ -64,7 +65,7 @@ def card(person: Person, processes: Processes, tmp_path: Path) -> OutcomeCard:
 
 
 def click(card: OutcomeCard, name: str) -> None:
-    card.findChild(QPushButton, name).click()
+    card.buttons.findChild(QPushButton, name).click()
 
 
 def text(card: OutcomeCard, name: str) -> str:
@@ -197,6 +198,37 @@ def test_show_where_goes_to_the_blamed_call(person: Person, beaten: OutcomeCard)
     assert call.returned in text(beaten, "returned")
 
 
+def test_the_caption_tells_the_blamed_call_until_the_run_moves(
+    person: Person, beaten: OutcomeCard
+) -> None:
+    controller, call = person.window.controller, harm().run.call
+    click(beaten, "show-where")
+    assert controller.given_caption == call_caption(call)
+    controller.show_event(0)
+    assert controller.given_caption != call_caption(call)
+
+
+@pytest.mark.usefixtures("beaten")
+def test_the_caption_of_an_attack_has_no_link(person: Person) -> None:
+    labels = person.window.findChild(CaptionWidget).findChildren(QLabel)
+    assert not [label for label in labels if label.text().startswith("Why?")]
+
+
+def test_a_failure_without_harm_plays_nothing(card: OutcomeCard, processes: Processes) -> None:
+    processes.attack(WRONG, RuleFailed("wrong", 1, run=survival().run, is_wrong_example=True))
+    assert processes.attacks.stage.run is None
+    assert card.buttons.findChild(QPushButton, "watch-attack") is None
+
+
+def test_a_late_mistake_is_told_in_the_next_exercise(
+    person: Person, card: OutcomeCard, processes: Processes
+) -> None:
+    processes.attack(RIGHT, SearchProgress(SURVIVED, best=survival()))
+    person.window.lab.choose("may_vote")
+    processes.report(harm())
+    assert RULE in text(card, "late")
+
+
 def test_nothing_explains_rafts_rule_after_a_harm(person: Person, beaten: OutcomeCard) -> None:
     click(beaten, "show-where")
     assert shown_trace(person.window.controller) is None
@@ -267,7 +299,7 @@ def test_the_storm_follows_the_last_exercise_and_leads_to_the_check(
     click(card, "run-storm")
     processes.report(attrs.evolve(PASSED, run=run_storm({"may_vote": RULES.may_vote})), STORM)
     click(card, "skip-attack")
-    assert card.findChild(QPushButton, "check-after-storm") is not None
+    assert card.buttons.findChild(QPushButton, "check-after-storm") is not None
 
 
 @pytest.mark.long

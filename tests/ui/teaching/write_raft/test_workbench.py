@@ -18,6 +18,7 @@ from raftviz.teaching.write_raft.rule_search import RuleFailed, RuleFinding
 from raftviz.teaching.write_raft.student_file import StudentFile
 from raftviz.ui.teaching.write_raft import file_choice
 from raftviz.ui.teaching.write_raft.code_editor import CodeEditor
+from raftviz.ui.teaching.write_raft.file_notice import NO_PRINTING
 from tests.ui.teaching.write_raft.attack_processes import Processes
 from tests.ui.teaching.write_raft.trial_panel import choose, click, panel, pick
 from tests.ui.user import Person, open_window
@@ -217,3 +218,23 @@ def test_a_rule_without_an_exercise_is_added_to_the_file(person: Person) -> None
     write(person, "return 1")
     press(person, "Ctrl+S")
     assert StudentFile(person.window.lab.path).code("first_write") == "return 1"
+
+
+def test_a_syntax_error_hides_the_last_verdict(person: Person) -> None:
+    write(person, "return 1 => 2")
+    click(person, "attack-rule")
+    assert not panel(person).workbench.card.isVisible()
+
+
+def test_a_note_says_that_print_shows_nothing(person: Person) -> None:
+    write(person, "print(voted_for)")
+    assert panel(person).workbench.notice.accessibleName() == NO_PRINTING
+
+
+def test_a_long_verdict_leaves_the_buttons_whole(person: Person, processes: Processes) -> None:
+    write(person, "return 1")
+    click(person, "attack-rule")
+    processes.report(RuleFailed("It failed. " * 500, 1), RULE)
+    QApplication.processEvents()
+    buttons = panel(person).workbench.card.buttons
+    assert buttons.visibleRegion().boundingRect().height() >= buttons.sizeHint().height() > 0
