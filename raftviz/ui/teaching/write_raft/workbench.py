@@ -6,7 +6,7 @@ from PySide6.QtCore import QEvent, QObject, QSize, QTimer
 from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QWidget
 
 from raftviz.system.text_rules import elided
-from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, exercise_of
+from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, STORM, exercise_of
 from raftviz.teaching.write_raft.student_file import StudentFile
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -28,6 +28,8 @@ from raftviz.ui.teaching.write_raft.workbench_menus import (
     fill_file_menu,
     menu_button,
 )
+
+STORM_TITLE = "You've written Raft's rules. Here they run together."
 
 _TITLE_SCALE = 1.35
 _FEWEST_RESULT_LINES = 6
@@ -189,9 +191,18 @@ class Workbench(QWidget):
         self.back.setText(f"Back to {lab.origin.value}" if lab.origin else "")
         self.notice.refresh(tells_mistake=self._tells_mistake)
         self.card.show_exercise(rule)
+        self._show_subject(rule)
         has_mistake = self._tells_mistake and file is not None and rule in file.mistakes
         for part in (self.card, self.card.buttons):  # The last verdict is about other code.
             part.setVisible(not has_mistake)
+
+    def _show_subject(self, rule: str) -> None:
+        """Let the storm replace the exercise's task, unless it ends in a harm that needs fixing."""
+        attacks = self._lab.attacks
+        outcome = attacks.outcome_of(STORM)
+        is_storm = attacks.subject == STORM and not (outcome and outcome.result.harm)
+        self.title.setText(STORM_TITLE if is_storm else exercise_of(rule).title)
+        self.prompt.setHidden(is_storm)
 
     def _add_editor(self, rule: str) -> None:
         editor = self._editors[rule] = CodeEditor()
@@ -212,7 +223,6 @@ class Workbench(QWidget):
         self.exercises.setText(f"Exercise {number} of {len(rules)}" if number else "All exercises")
         self.previous.setEnabled(number > 1)
         self.next.setEnabled(0 < number < len(rules))
-        self.title.setText(exercise_of(rule).title)
         self.prompt.show_exercise(rule, self._theme)
         code = code_block(_on_one_line(header), self._theme, points=EXERCISE_CODE_POINTS)
         set_html(self.header, code)

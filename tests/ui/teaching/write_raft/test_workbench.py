@@ -19,6 +19,7 @@ from raftviz.teaching.write_raft.student_file import StudentFile
 from raftviz.ui.teaching.write_raft import file_choice
 from raftviz.ui.teaching.write_raft.code_editor import CodeEditor
 from raftviz.ui.teaching.write_raft.file_notice import NO_PRINTING
+from raftviz.ui.teaching.write_raft.workbench import STORM_TITLE
 from tests.ui.teaching.write_raft.attack_processes import Processes
 from tests.ui.teaching.write_raft.trial_panel import choose, click, panel, pick
 from tests.ui.user import Person, open_window
@@ -238,3 +239,11 @@ def test_a_long_verdict_leaves_the_buttons_whole(person: Person, processes: Proc
     QApplication.processEvents()
     buttons = panel(person).workbench.card.buttons
     assert buttons.visibleRegion().boundingRect().height() >= buttons.sizeHint().height() > 0
+
+
+def test_the_storm_replaces_the_task_until_the_next_exercise(person: Person) -> None:
+    workbench = panel(person).workbench
+    person.window.lab.attacks.storm()
+    assert (workbench.title.text(), workbench.prompt.isHidden()) == (STORM_TITLE, True)
+    workbench.next.click()
+    assert not workbench.prompt.isHidden()
