@@ -24,9 +24,9 @@ servers: 3
 ```{do}
 cut S1 <-> S3
 ```
-```{point} Choose the servers that reach a majority.
+```{point} Choose the servers that reach all the others.
 servers: all
-where: reaches_majority(it)
+where: it == S2
 because: Each server reaches S2.
 ```
 # End
