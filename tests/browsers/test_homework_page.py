@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from selenium.webdriver import Keys
 
+from raftviz.compat.archived_lessons import archived_text
 from raftviz.files.page_file import packed
 from raftviz.teaching.homework.assignment import PAGE_FILE_RULE, Assignment, read_assignment
 from raftviz.teaching.homework.page_form import page_variants
@@ -25,7 +26,7 @@ from tests.ui.teaching.export.pages import block_of
 
 MARKUP = "<i>Łucja</i></script>"
 
-ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:a-leader-falls)
+ITEMS = f"""{OWN_LESSON}- 4 points: [Election](lesson:election)
 - 10 points: [Rounds](test:rounds)
 - 1 point: **Majority**
 
@@ -74,6 +75,8 @@ def page(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="module", autouse=True)
 def assignment(qapp, page: Path) -> Assignment:
     page.with_name("number.md").write_text(NUMBER, encoding="utf-8")
+    election = archived_text("fifteenth", "a-leader-falls")
+    page.with_name("election.md").write_text(election, encoding="utf-8")
     page.with_name("crash.md").write_text(CRASH, encoding="utf-8")
     return write_homework(page, ITEMS)
 
