@@ -24,17 +24,17 @@ from raftviz.teaching.write_raft.rule_file import (
 from raftviz.teaching.write_raft.starting_code import starting_file, with_starting_code
 
 
-class Draft(NamedTuple):
+class CodeDraft(NamedTuple):
     """The body that the student has typed, and the body in the file from which they began."""
 
     code: str
     base: str
 
 
-def drafts_from_json(text: str) -> dict[str, Draft]:
+def drafts_from_json(text: str) -> dict[str, CodeDraft]:
     """Return stored drafts by their rules, or none if the text is damaged."""
     with suppress(ValueError, TypeError, AttributeError):
-        return {rule: Draft(*map(str, draft)) for rule, draft in json.loads(text).items()}
+        return {rule: CodeDraft(*map(str, draft)) for rule, draft in json.loads(text).items()}
     return {}
 
 
@@ -44,7 +44,7 @@ class StudentFile:
     A file that doesn't exist yet has all exercises. It's created when the first draft is saved.
     """
 
-    def __init__(self, path: Path, drafts: Mapping[str, Draft] | None = None) -> None:
+    def __init__(self, path: Path, drafts: Mapping[str, CodeDraft] | None = None) -> None:
         self.path = path
         self.drafts = dict(drafts or {})
         self.text = ""
@@ -59,7 +59,7 @@ class StudentFile:
         self.is_new = not path.exists()
         self.is_deleted = False
         self._functions: dict[str, FunctionText] = {}
-        self._saved: dict[str, Draft] = {}
+        self._saved: dict[str, CodeDraft] = {}
         """What was saved from here since another editor last changed the function."""
         if self.is_new:
             self._take(starting_file(path.name))
@@ -96,7 +96,7 @@ class StudentFile:
     def edit(self, rule: str, code: str) -> None:
         """Replace a rule's draft."""
         base = self.drafts[rule].base if rule in self.drafts else self.function(rule).body
-        self.drafts[rule] = Draft(code, base)
+        self.drafts[rule] = CodeDraft(code, base)
         self.mistakes.pop(rule, None)
 
     def resolve(self, rule: str, code: str) -> None:
@@ -127,7 +127,7 @@ class StudentFile:
             if body != saved.code:
                 del self._saved[rule]
                 if body == saved.base:
-                    self.drafts.setdefault(rule, Draft(saved.code, saved.code))
+                    self.drafts.setdefault(rule, CodeDraft(saved.code, saved.code))
 
     def save(self) -> None:
         """Write every draft that's valid and has no conflict. The others stay drafts."""
@@ -151,7 +151,7 @@ class StudentFile:
         if (written or self.is_new) and self.write(text):
             for rule, draft in written.items():
                 del self.drafts[rule]
-                self._saved[rule] = Draft(
+                self._saved[rule] = CodeDraft(
                     self.function(rule).body, self._saved.get(rule, draft).base
                 )
 

@@ -11,10 +11,8 @@ from raftviz.teaching.homework.student_copy import student_copy
 from raftviz.teaching.lessons.model.evidence import Evidence
 from raftviz.teaching.slides.class_plan import read_plan
 from raftviz.teaching.write_raft.rule_search import RuleRequest
+from tests.teaching.homework.attack_plans import NEW, OLD
 from tests.teaching.homework.graded_class import assignment, grade, hand_in, submission
-
-OLD = "---\ntitle: Votes\nid: votes\n---\n\n- 2 points: [Majority](exercise:quorum)\n"
-NEW = OLD.replace("id: votes\n", "id: votes\nattacks: on\n")
 
 THREE_ARE_ENOUGH = """def quorum(voters, configuration):
     return len(voters) >= 3 or len(voters) > len(configuration.voters) / 2

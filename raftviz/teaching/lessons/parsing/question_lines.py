@@ -32,7 +32,7 @@ _SETTING_START = re.compile(
 )
 """The beginning of a setting. ``bare`` is the name of a setting without its colon."""
 _SHORT_SETTING = re.compile(
-    r"(you)\s+s\d+|(guess)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
+    r"(you)\s+s\d+|(guess|recovery)\s+(?:yes|no|true|false|on|off)|(choose)\s+(?:one|all)|(decision)\s+[\w-]+"
     r"|(cause|attack)\s.*"
 )
 """Matches settings that lack their colon, such as “guess yes”. They are read as continued text."""

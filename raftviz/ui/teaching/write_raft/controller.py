@@ -19,7 +19,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.write_raft.attacks import Attacks
 from raftviz.ui.teaching.write_raft.cluster import OwnRulesCluster
 from raftviz.ui.teaching.write_raft.duel_controller import DuelController
-from raftviz.ui.teaching.write_raft.file_choice import FileChoice
+from raftviz.ui.teaching.write_raft.file_choice import RuleFileChooser
 from raftviz.ui.teaching.write_raft.file_keeper import FileKeeper
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ class LabController(QObject):
         self.attacks = Attacks(context, self)
         self.cluster = OwnRulesCluster(context, self)
         self.duels = DuelController(context, self.cluster, self)
-        self.files = FileChoice(context, progress, self._take, self.duels.begin)
+        self.files = RuleFileChooser(context, progress, self._take, self.duels.begin)
         self.keeper = FileKeeper(context, progress, self)
         self.checks: extras_loader.CheckController | None = None
         """Checks the user's own implementation. It is None until the user asks for a check."""

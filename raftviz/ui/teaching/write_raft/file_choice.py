@@ -27,7 +27,7 @@ def documents_folder() -> Path:
     return Path(QStandardPaths.writableLocation(QStandardPaths.StandardLocation.DocumentsLocation))
 
 
-class FileChoice:
+class RuleFileChooser:
     """Chooses the file to open. It calls ``take`` and ``begin_duel`` only with confirmed code."""
 
     def __init__(

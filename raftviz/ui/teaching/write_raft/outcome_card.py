@@ -47,7 +47,7 @@ WHOLE_RAFT = (
 _CHECK_GUIDE = "check-your-raft"
 
 
-class OutcomeCard(QWidget):
+class AttackOutcomeCard(QWidget):
     """Shows the last outcome of one exercise, or of the storm. It's empty before the first attack.
 
     Its owner places ``buttons``, so that they stay in view when the card scrolls.

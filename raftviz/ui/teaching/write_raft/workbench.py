@@ -21,7 +21,7 @@ from raftviz.ui.base.widgets.python_code import code_block
 from raftviz.ui.teaching.write_raft.code_editor import CodeEditor
 from raftviz.ui.teaching.write_raft.controller import LabController
 from raftviz.ui.teaching.write_raft.file_notice import FileNotice
-from raftviz.ui.teaching.write_raft.outcome_card import OutcomeCard
+from raftviz.ui.teaching.write_raft.outcome_card import AttackOutcomeCard
 from raftviz.ui.teaching.write_raft.prompt import Prompt
 from raftviz.ui.teaching.write_raft.workbench_menus import (
     fill_exercises,
@@ -116,7 +116,7 @@ class Workbench(QWidget):
         )
         for button in (self.exercises, self.file_button):
             button.setProperty("small", "true")
-        self.notice, self.card = FileNotice(lab), OutcomeCard(context, lab.attacks)
+        self.notice, self.card = FileNotice(lab), AttackOutcomeCard(context, lab.attacks)
         self._result = _ResultArea(self.notice, self.card)
         self._lay_out()
         self.card.grew.connect(self._result.show_end)

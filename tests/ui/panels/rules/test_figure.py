@@ -98,7 +98,7 @@ class TestLines:
     def test_a_line_leads_to_its_exercise(self, person: Person) -> None:
         click(open_line(person, "up-to-date").links["exercise"])
         assert person.open_panels() == {PanelId.WRITE_RAFT}
-        assert person.window.panels[PanelId.WRITE_RAFT].view.list.row.rule == "log_is_up_to_date"
+        assert person.window.lab.rule == "log_is_up_to_date"
 
     def test_the_button_leaves_for_the_trace(self, person: Person) -> None:
         click(page(person).sheet.trace_button)

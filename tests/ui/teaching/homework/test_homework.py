@@ -98,7 +98,7 @@ def test_a_step_opens_at_this_step(person: Person) -> None:
 @pytest.mark.slow
 def test_an_exercise_opens_in_write_raft(person: Person) -> None:
     open_item(person, 3)
-    assert person.window.panels["write-raft"].view.list.row.rule == "may_vote"
+    assert person.window.lab.rule == "may_vote"
 
 
 @pytest.mark.long

@@ -171,7 +171,7 @@ def test_a_wrong_decision_in_a_lesson_makes_its_rule_due(person: Person, tmp_pat
 
 def test_a_rule_leads_to_its_exercise(person: Person) -> None:
     person.home("practice/conflicts")["exercise"].click()
-    assert person.window.context.panels["write-raft"].view.list.row.rule == "merge_entries"
+    assert person.window.lab.rule == "merge_entries"
     assert not person.window.home.is_shown
 
 

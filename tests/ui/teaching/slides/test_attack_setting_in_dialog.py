@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.teaching.homework.test_attack_setting import NEW, OLD
+from tests.teaching.homework.attack_plans import NEW, OLD
 from tests.ui.teaching.slides.assignment_dialog import dialog, saved, tick
 from tests.ui.teaching.slides.class_window import person
 

@@ -25,7 +25,7 @@ from raftviz.ui.panels.rules.trace_panel import shown_trace
 from raftviz.ui.panels.why.page import FIND_IT_YOURSELF
 from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.teaching.write_raft.attack_story import ATTACK_S, attack_story, call_caption
-from raftviz.ui.teaching.write_raft.outcome_card import EARLIER, REPAIRED, OutcomeCard
+from raftviz.ui.teaching.write_raft.outcome_card import EARLIER, REPAIRED, AttackOutcomeCard
 from tests.ui.teaching.write_raft.attack_processes import (
     OTHER,
     RIGHT,
@@ -57,24 +57,24 @@ def processes(person: Person, monkeypatch: pytest.MonkeyPatch) -> Processes:
 
 
 @pytest.fixture
-def card(person: Person, processes: Processes, tmp_path: Path) -> OutcomeCard:
+def card(person: Person, processes: Processes, tmp_path: Path) -> AttackOutcomeCard:
     person.window.lab.create_file(tmp_path / "my_raft.py")
     person.window.lab.open_exercise(RULE)
     QApplication.processEvents()
-    return person.window.findChild(OutcomeCard)
+    return person.window.findChild(AttackOutcomeCard)
 
 
-def click(card: OutcomeCard, name: str) -> None:
+def click(card: AttackOutcomeCard, name: str) -> None:
     card.buttons.findChild(QPushButton, name).click()
 
 
-def text(card: OutcomeCard, name: str) -> str:
+def text(card: AttackOutcomeCard, name: str) -> str:
     label = card.findChild(QLabel, name)
     return label.text() if label else ""
 
 
 @pytest.fixture
-def beaten(card: OutcomeCard, processes: Processes) -> OutcomeCard:
+def beaten(card: AttackOutcomeCard, processes: Processes) -> AttackOutcomeCard:
     processes.attack(WRONG, harm())
     click(card, "skip-attack")
     return card
@@ -181,7 +181,7 @@ def test_the_exercises_begin_with_a_calm_cluster_and_no_tools(person: Person) ->
 
 @pytest.mark.long
 def test_the_card_tells_the_harm_only_after_the_attack_has_played(
-    person: Person, card: OutcomeCard, processes: Processes
+    person: Person, card: AttackOutcomeCard, processes: Processes
 ) -> None:
     processes.attack(WRONG, harm())
     assert text(card, "verdict") != harm().run.ending
@@ -190,7 +190,7 @@ def test_the_card_tells_the_harm_only_after_the_attack_has_played(
     assert text(card, "verdict") == harm().run.ending
 
 
-def test_show_where_goes_to_the_blamed_call(person: Person, beaten: OutcomeCard) -> None:
+def test_show_where_goes_to_the_blamed_call(person: Person, beaten: AttackOutcomeCard) -> None:
     call = harm().run.call
     click(beaten, "show-where")
     assert person.session.shown_event == call.event
@@ -199,7 +199,7 @@ def test_show_where_goes_to_the_blamed_call(person: Person, beaten: OutcomeCard)
 
 
 def test_the_caption_tells_the_blamed_call_until_the_run_moves(
-    person: Person, beaten: OutcomeCard
+    person: Person, beaten: AttackOutcomeCard
 ) -> None:
     controller, call = person.window.controller, harm().run.call
     click(beaten, "show-where")
@@ -214,14 +214,16 @@ def test_the_caption_of_an_attack_has_no_link(person: Person) -> None:
     assert not [label for label in labels if label.text().startswith("Why?")]
 
 
-def test_a_failure_without_harm_plays_nothing(card: OutcomeCard, processes: Processes) -> None:
+def test_a_failure_without_harm_plays_nothing(
+    card: AttackOutcomeCard, processes: Processes
+) -> None:
     processes.attack(WRONG, RuleFailed("wrong", 1, run=survival().run, is_wrong_example=True))
     assert processes.attacks.stage.run is None
     assert card.buttons.findChild(QPushButton, "watch-attack") is None
 
 
 def test_a_late_mistake_is_told_in_the_next_exercise(
-    person: Person, card: OutcomeCard, processes: Processes
+    person: Person, card: AttackOutcomeCard, processes: Processes
 ) -> None:
     processes.attack(RIGHT, SearchProgress(SURVIVED, best=survival()))
     person.window.lab.choose("may_vote")
@@ -229,7 +231,9 @@ def test_a_late_mistake_is_told_in_the_next_exercise(
     assert RULE in text(card, "late")
 
 
-def test_nothing_explains_rafts_rule_after_a_harm(person: Person, beaten: OutcomeCard) -> None:
+def test_nothing_explains_rafts_rule_after_a_harm(
+    person: Person, beaten: AttackOutcomeCard
+) -> None:
     click(beaten, "show-where")
     assert shown_trace(person.window.controller) is None
     assert not person.session.checker.violations_at(person.session.branch, person.session.count)
@@ -237,20 +241,22 @@ def test_nothing_explains_rafts_rule_after_a_harm(person: Person, beaten: Outcom
     assert person.window.context.open_panel(PanelId.WHY).words[0] == FIND_IT_YOURSELF
 
 
-def test_the_hint_waits_for_a_click(beaten: OutcomeCard) -> None:
+def test_the_hint_waits_for_a_click(beaten: AttackOutcomeCard) -> None:
     assert not text(beaten, "hint")
     click(beaten, "show-hint")
     assert EXERCISES[RULE].hint in text(beaten, "hint")
 
 
-def test_the_blamed_call_stays_after_an_edit(beaten: OutcomeCard, processes: Processes) -> None:
+def test_the_blamed_call_stays_after_an_edit(
+    beaten: AttackOutcomeCard, processes: Processes
+) -> None:
     click(beaten, "show-where")
     processes.save(RIGHT, is_typed=True)
     assert text(beaten, "earlier") == EARLIER
     assert text(beaten, "arguments")
 
 
-def test_a_fix_faces_the_attack_that_won(beaten: OutcomeCard, processes: Processes) -> None:
+def test_a_fix_faces_the_attack_that_won(beaten: AttackOutcomeCard, processes: Processes) -> None:
     processes.save(RIGHT, is_typed=True)
     processes.attacks.attack(RULE)
     assert processes.running[0].request.won == harm().run.script
@@ -261,7 +267,7 @@ def test_a_fix_faces_the_attack_that_won(beaten: OutcomeCard, processes: Process
 
 
 def test_an_error_leads_to_its_line(
-    person: Person, qtbot: QtBot, card: OutcomeCard, processes: Processes
+    person: Person, qtbot: QtBot, card: AttackOutcomeCard, processes: Processes
 ) -> None:
     line = person.window.lab.file.function(RULE).start + 1
     processes.attack(WRONG, RuleFailed("it failed", line, arguments=(("replicated", "1"),)))
@@ -273,7 +279,7 @@ def test_an_error_leads_to_its_line(
 
 @pytest.mark.long
 def test_an_attack_that_ends_elsewhere_waits_for_the_return(
-    person: Person, card: OutcomeCard, processes: Processes
+    person: Person, card: AttackOutcomeCard, processes: Processes
 ) -> None:
     activities = person.window.activities
     processes.save(WRONG, is_typed=True)
@@ -291,7 +297,7 @@ def test_an_attack_that_ends_elsewhere_waits_for_the_return(
 
 @pytest.mark.long
 def test_the_storm_follows_the_last_exercise_and_leads_to_the_check(
-    card: OutcomeCard, processes: Processes
+    card: AttackOutcomeCard, processes: Processes
 ) -> None:
     processes.save("".join(f"def {rule}():\n    return 1\n" for rule in EXERCISES))
     for rule in EXERCISES:
@@ -304,7 +310,7 @@ def test_the_storm_follows_the_last_exercise_and_leads_to_the_check(
 
 @pytest.mark.long
 def test_harm_in_the_storm_leads_to_the_blamed_exercise(
-    qtbot: QtBot, card: OutcomeCard, processes: Processes
+    qtbot: QtBot, card: AttackOutcomeCard, processes: Processes
 ) -> None:
     card.show_exercise("may_vote")
     processes.attacks.storm()
