@@ -32,6 +32,7 @@ SAMPLE_LESSON, SAMPLE_PLAN = "partitions", "three-steps"
 PLACES = stored(EDITION, "places")
 
 CHANGED_STEPS = {
+    "why-agree": {"which-side-may-sell"},
     "split-votes": {
         "if-all-had-the-same-patience",
         "two-at-the-same-instant",
