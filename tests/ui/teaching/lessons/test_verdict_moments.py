@@ -72,6 +72,8 @@ def sizes_of_texts(person):
 
 def explanation_of(answer):
     own = rich_sentences(answer.question.own_because, LIGHT)
+    if own and answer.is_right:
+        return {own}
     return {str(verdict_text(answer.decision, int(answer.value))), own} - {""}
 
 
