@@ -11,6 +11,7 @@ FORMER_PANELS = {
     "deciding rule": PanelId.TRACE,
     "decisions": PanelId.SELECTION,
     "find": PanelId.RULES,
+    "futures": PanelId.OUTCOMES,
     "moves": PanelId.HISTORY,
     "next": PanelId.SELECTION,
     "next-events": PanelId.SELECTION,

@@ -15,7 +15,7 @@ def open_futures(context: AppContext) -> "FuturesView":
     """Show *Futures*, and return its widget."""
     from raftviz.ui.tools.futures.panel import FuturesView  # noqa: PLC0415 - slow to import
 
-    return context.open_panel(PanelId.FUTURES, FuturesView)
+    return context.open_panel(PanelId.OUTCOMES, FuturesView)
 
 
 def _leader(context: AppContext) -> int | None:
@@ -40,7 +40,7 @@ def _comparing(context: AppContext) -> bool:
 
 COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand.for_panel(
-        PanelId.FUTURES, "Branch", ("Shift+F8",),
+        PanelId.OUTCOMES, "Branch", ("Shift+F8",),
         "Simulate many possible futures from this moment to see how likely each outcome is.",
     ),
     WindowCommand(
