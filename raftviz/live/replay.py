@@ -286,7 +286,7 @@ class LiveWorld(World):
         state = tail.history.state_at(self.branch, self._count)
         self.hosts, self.clients = dict(state.hosts), dict(state.clients)
         self.flights = {copy.id: copy for copy in map(tail.flight, self.flights.values())}
-        self.queue = EventQueue(self.hosts, self.flights, self.clients)
+        self.queue = EventQueue(self.hosts, self.flights, self.clients, self.network)
         self._given_up = {key: tail.flight(flight) for key, flight in self._given_up.items()}
         for link, waiting in self._on_link.items():
             self._on_link[link] = deque(

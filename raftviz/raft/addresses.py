@@ -7,6 +7,7 @@ describes. The functions ``name`` and ``names`` are for simulations, whose serve
 On the screen, a client can have the name of its passenger. ``Moment.naming`` adds these names. Files never have them.
 """
 
+import re
 from collections.abc import Iterable, Mapping
 
 import attrs
@@ -22,12 +23,23 @@ Servers have positive addresses, such as 3 for S3. Clients have negative address
 means that there is no address.
 """
 
+LOAD_CLIENTS = range(-2_000_001, -2_100_000, -1)
+"""The addresses of L1, L2 and so on, which send the writes of a load. No action can choose these clients."""
+
 
 def standard_name(address: Address) -> str:
-    """Return the name of a server or client in files, such as ``S3``, ``C1`` or ``none``."""
+    """Return the name of a server or client in files, such as ``S3``, ``C1``, ``L1`` or ``none``."""
     if address > 0:
         return f"S{address}"
+    if address in LOAD_CLIENTS:
+        return f"L{LOAD_CLIENTS.index(address) + 1}"
     return f"C{-address}" if address < 0 else "none"
+
+
+def load_client_named(text: str) -> Address:
+    """Return the address of the load's client with a name such as ``L1``, or 0 for any other text."""
+    match = re.fullmatch(r"L([1-9][0-9]{0,4})", text)
+    return LOAD_CLIENTS[int(match[1]) - 1] if match else 0
 
 
 @attrs.frozen

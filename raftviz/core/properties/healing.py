@@ -18,7 +18,7 @@ def heal_faults(world: World) -> None:
 
     This function repairs links, frees full disks, resumes paused servers, restarts crashed servers
     and releases held messages. It leaves the whiteboard, and reduces latencies that are higher than §5.6 allows. It also stops
-    the regular requests of clients, so that the cluster can become idle. Servers with damaged disks
+    the regular requests of clients and the load, so that the cluster can become idle. Servers with damaged disks
     do not start again.
     """
     cures = _server_repairs(world) + _network_repairs(world)
@@ -26,6 +26,8 @@ def heal_faults(world: World) -> None:
         cures.append(acts.Whiteboard(is_on=False))
     if any(client.every_us for client in world.clients.values()):
         cures.append(acts.SetRequests(0))
+    if world.network.load:
+        cures.append(acts.SetLoad(0))
     for act in cures:
         perform(world, act)
 

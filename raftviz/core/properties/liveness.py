@@ -168,7 +168,7 @@ def _can_win(world: World, candidate: Server, servers: list[Server], needed: int
 
 def unused_client(world: World) -> int:
     """Return the number of a client that does not exist yet."""
-    return 1 - min(world.clients, default=0)
+    return 1 - min((it.id for it in world.clients.values() if not it.load), default=0)
 
 
 def send_write(world: World, client: int, server: int | None = None) -> None:

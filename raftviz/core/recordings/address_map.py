@@ -12,7 +12,7 @@ from raftviz.core.recordings.json_validation import InvalidValue, Json, inside
 from raftviz.core.recordings.schema import NETWORK_NAME, NOBODY
 from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.settings import MAX_SERVERS
-from raftviz.raft.addresses import Address, Naming, standard_name
+from raftviz.raft.addresses import Address, Naming, load_client_named, standard_name
 from raftviz.system.input_errors import did_you_mean
 
 _CLIENT = re.compile(r"C([1-9]\d{0,14})")
@@ -53,6 +53,8 @@ class Names:
         """
         found = self._addresses.get(value) if isinstance(value, str) else None
         if found:
+            return found
+        if isinstance(value, str) and (found := load_client_named(value)):
             return found
         client = _CLIENT.fullmatch(value) if isinstance(value, str) else None
         if client is None:

@@ -14,8 +14,15 @@ from raftviz.core.recordings import json_validation as valid
 from raftviz.core.recordings.field_converters import Converter, JsonObject, Table
 from raftviz.core.recordings.json_validation import InvalidValue, Json, get, need
 from raftviz.core.recordings.server_builder import DecodeContext
-from raftviz.core.recordings.settings import CHANGED_TIMING, OWN_SETTINGS, decode_changed_options
-from raftviz.core.sim.clients.client import Client, Operation
+from raftviz.core.recordings.settings import (
+    CHANGED_TIMING,
+    DEADLINE,
+    LOAD_RATE,
+    OWN_SETTINGS,
+    decode_changed_options,
+)
+from raftviz.core.sim.clients.client import Client, LoadNotes, Operation
+from raftviz.core.sim.clients.load import Load
 from raftviz.core.sim.links.network import NOTHING, Link, LinkQuality, Network
 from raftviz.core.sim.partial_state import OF_CLIENT, PartlyKnownClient, PartlyKnownNetwork
 from raftviz.core.sim.settings import Settings
@@ -25,6 +32,7 @@ from raftviz.raft.log import Command
 _RARE = (
     "session",
     "waiting",
+    "load",
     "reseed",
     "options",
     "timing",
@@ -94,6 +102,7 @@ CLIENT = convert.table_of(
     wake_us=convert.TIME_OR_NEVER,
     every_us=convert.DURATION,
     next_us=convert.TIME_OR_NEVER,
+    load=convert.optional(convert.object_of(LoadNotes, leader=convert.SERVER_OR_NOBODY)),
 )
 
 
@@ -167,6 +176,7 @@ NETWORK = convert.table_of(
     cuts=convert.several(Converter(_read_link, _write_link), frozenset),
     options=convert.plain(decode_changed_options, dict),
     timing=CHANGED_TIMING,
+    load=convert.changes_of(Load, rate=LOAD_RATE, deadline_us=DEADLINE),
     overrides=_for_single_servers(OWN_SETTINGS),
     server_variants=_for_single_servers(convert.converter_of(tuple[str, ...])),
 )

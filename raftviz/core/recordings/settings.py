@@ -20,6 +20,7 @@ from raftviz.core.recordings.json_validation import (
     truth,
 )
 from raftviz.core.sim.actions.types import CHANGEABLE
+from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.server_settings import CLOCK_SPEEDS
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.time_display import DAY_US, TimeDisplay
@@ -96,8 +97,15 @@ CHANGED_TIMING = _changes(_TIMING)
 OWN_SETTINGS = _changes(_TIMING | _CHANGEABLE)
 """The converter for the options and settings in which one server differs from all servers."""
 
+LOAD_RATE = convert.plain(lambda value: integer(value, 0, MOST_LOAD))
+DEADLINE = convert.plain(lambda value: integer(value, 1, LONGEST_DEADLINE_US))
+_OF_LOAD = {"load": LOAD_RATE, "deadline_us": DEADLINE}
+"""Settings that a recording contains only if the run starts with a load."""
+
 _SETTINGS = convert.table_of(
     Settings,
+    load=None,
+    deadline_us=None,
     servers=None,
     members=None,
     start=None,
@@ -114,7 +122,7 @@ _SETTINGS = convert.table_of(
     **{
         field.name: convert.DURATION if field.type is int else convert.SPAN
         for field in attrs.fields(Settings)
-        if field.name.endswith("_us")
+        if field.name.endswith("_us") and field.name not in _OF_LOAD
     },
 )
 
@@ -149,6 +157,8 @@ def decode_log_times(value: Json) -> TimeDisplay:
 def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str, Json]:
     """Return the settings as JSON data. Leave out the settings in ``untold``, which are unknown."""
     data = convert.write_fields(_SETTINGS, settings, None, _NO_CONTEXT)
+    if settings.load:
+        data |= convert.write_fields(_OF_LOAD, settings, None, _NO_CONTEXT)
     if settings.members:
         data["members"] = settings.members
     return {field: value for field, value in data.items() if field not in set(untold)}
@@ -156,6 +166,6 @@ def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str,
 
 def decode_settings(value: Json, servers: int) -> tuple[Settings, frozenset[str]]:
     """Read the settings. Return the settings, and the names of the settings that are missing."""
-    table = {**_SETTINGS, "members": convert.plain(lambda it: integer(it, 0, servers))}
+    table = {**_SETTINGS, **_OF_LOAD, "members": convert.plain(lambda it: integer(it, 0, servers))}
     data = convert.read_fields(table, mapping(value), None, _NO_CONTEXT)
     return Settings(servers=servers, **data), SETTINGS - data.keys()

@@ -34,6 +34,7 @@ from raftviz.core.sim.actions.action import (
 from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, SetOption, Wake
+from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.decisions.decision import BY_INDEX, DECISIONS, DELETE, NO_ENTRY
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import (
@@ -47,7 +48,7 @@ from raftviz.core.sim.units import duration_text, ms_words, span_words
 from raftviz.raft.addresses import STANDARD_NAMING, Naming, standard_name
 from raftviz.raft.state_machine import command_words, passenger_of
 from raftviz.system.plain_text import QUOTES
-from raftviz.system.plurals import ordinal
+from raftviz.system.plurals import counted, ordinal
 from raftviz.system.word_lists import listed
 
 
@@ -192,6 +193,21 @@ def _read_interval(line: TokenStream) -> int:
     if not line.accept("every"):
         raise line.error("expected “off” or an interval, such as “every 100ms”")
     return line.interval()
+
+
+def read_load(line: TokenStream, word: Token | None = None) -> int:
+    """Read the writes per second of a load from ``word``, or else from the next word. ``off`` means 0."""
+    word = word or line.take("the writes per second, such as 20, or “off”")
+    return 0 if word.keyword == "off" else line.count(0, MOST_LOAD, word=word)
+
+
+def read_deadline(line: TokenStream, word: Token | None = None) -> int:
+    """Read the deadline of a load's writes from ``word``, or else from the next word."""
+    word = word or line.take("a deadline, such as 1s")
+    if not SHORTEST_TIMER_US <= (deadline_us := line.duration(word)) <= LONGEST_DEADLINE_US:
+        low, high = map(duration_text, (SHORTEST_TIMER_US, LONGEST_DEADLINE_US))
+        raise line.error(f"the deadline must be between {low} and {high}, not {word}", word)
+    return deadline_us
 
 
 def _read_members(line: TokenStream) -> tuple[Target, ...]:
@@ -392,6 +408,14 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
             else "stop the periodic writes"
         ),
     ),
+    (fields.WriteRate,): FieldSyntax(
+        "NUMBER   (or off)",
+        "20",
+        read_load,
+        lambda rate: str(rate or "off"),
+        lambda rate: f"send {counted(rate, 'write')} per second" if rate else "stop the load",
+    ),
+    (fields.Deadline,): FieldSyntax("DURATION", "1s", read_deadline, duration_text, ms_words),
     (fields.Probability,): FieldSyntax(
         "PERCENT", "10%", TokenStream.probability, percent_text, lambda part: f"{part * 100:.4g}%"
     ),

@@ -11,6 +11,7 @@ from raftviz.core.sim.actions.action import ROLES, MessageSelector, Target
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.core.sim.units import US_PER_S, duration_text
+from raftviz.raft.addresses import load_client_named
 from raftviz.raft.state_machine import INVALID_COMMAND, MACHINES, commands_text, standard_command
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plain_text import QUOTES, plain
@@ -246,6 +247,8 @@ class TokenStream:
     def any_server(self) -> Target:
         """Read the sender or receiver of a message: a server, a client, or ``*`` for any of them."""
         word = self._skip_articles("a server or *")
+        if address := load_client_named(word.keyword.upper()):
+            return address
         if _CLIENT.fullmatch(word.keyword) or (
             word.keyword not in ROLES and self._named_client(word)
         ):

@@ -1,8 +1,8 @@
 """The queue of the simulator, which determines the event that happens next.
 
 Events at the same time happen in a fixed order: disk writes, then messages in the order in which
-they were sent, then timers, batches, clients and slow state machines. Within each group, lower
-numbers come first.
+they were sent, then timers, batches, clients, slow state machines and the load. Within each
+group, lower numbers come first.
 """
 
 from collections.abc import Iterable, Mapping
@@ -10,12 +10,13 @@ from heapq import heappop, heappush
 
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.network import Flight, Network
 from raftviz.core.sim.pending_events import (
     APPLY,
     ARRIVAL,
     BATCH,
     CLIENT,
+    LOAD,
     TIMER,
     WRITE,
     PendingEventKind,
@@ -42,6 +43,7 @@ class EventQueue:
         hosts: Mapping[int, Host],
         flights: dict[int, Flight],
         clients: Mapping[Address, Client],
+        network: Network,
     ) -> None:
         self._hosts = hosts
         self._flights = flights
@@ -49,6 +51,9 @@ class EventQueue:
         self._events: list[QueuedEvent] = []
         self._timers: dict[int, int] = {}
         """The earliest time in the queue for the timer of each server."""
+        self._last_write_us = 0
+        """When the load began its last write."""
+        self.add_network(network)
         self.add_flights(flights.values())
         for host in hosts.values():
             self.add_host(host)
@@ -146,8 +151,18 @@ class EventQueue:
         """Add the time at which a client sends or repeats a request."""
         if (alarm_us := client.alarm_us) < NEVER:
             heappush(self._events, (alarm_us, CLIENT, -client.id))
+        if client.load and client.load.began_us > self._last_write_us:
+            self._last_write_us = client.load.began_us
+            self.add_network(self._network)
 
-    def _is_due(self, due_us: int, kind: PendingEventKind, number: int) -> bool:
+    def add_network(self, network: Network) -> None:
+        """Add the time at which the load begins its next write."""
+        self._network = network
+        self._next_write_us = network.next_write_us(self._last_write_us)
+        if self._next_write_us < NEVER:
+            heappush(self._events, (self._next_write_us, LOAD, 0))
+
+    def _is_due(self, due_us: int, kind: PendingEventKind, number: int) -> bool:  # noqa: PLR0911 - one for each kind
         """Return False if an event of the queue was postponed or canceled, otherwise True."""
         if kind is ARRIVAL:
             flight = self._flights.get(number)
@@ -156,6 +171,8 @@ class EventQueue:
             )
         if kind is CLIENT:
             return self._clients[-number].alarm_us == due_us
+        if kind is LOAD:
+            return due_us == self._next_write_us
         host = self._hosts[number]
         if kind is TIMER:
             return host.timer_us == due_us and host.is_up

@@ -22,7 +22,7 @@ class NextEventTime:
         self._hosts: dict[int, Host] = {}
         self._clients: dict[Address, Client] = {}
         self._flights: dict[int, Flight] = {}
-        self._queue = EventQueue(self._hosts, self._flights, self._clients)
+        self._queue = EventQueue(self._hosts, self._flights, self._clients, history.start.network)
 
     def after(self, branch: Branch, count: int) -> int:
         """Return the time of the event that is due after the first ``count`` events, or ``NEVER``."""
@@ -40,7 +40,7 @@ class NextEventTime:
         self._branch, self._count = branch, count
         self._hosts, self._clients = dict(state.hosts), dict(state.clients)
         self._flights = dict(state.flights)
-        self._queue = EventQueue(self._hosts, self._flights, self._clients)
+        self._queue = EventQueue(self._hosts, self._flights, self._clients, state.network)
 
     def _read(self, record: Record) -> None:
         after, queue = record.after, self._queue
@@ -53,3 +53,5 @@ class NextEventTime:
         elif isinstance(after, Client):
             self._clients[record.part] = after
             queue.add_client(after)
+        elif after is not record.before:
+            queue.add_network(after)

@@ -10,7 +10,7 @@ from operator import itemgetter
 
 import attrs
 
-from raftviz.core.sim.history import State
+from raftviz.core.sim.history import NETWORK, State
 from raftviz.core.sim.links.network import Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
@@ -25,10 +25,11 @@ class PendingEventKind(IntEnum):
     BATCH = 3
     CLIENT = 4
     APPLY = 5
+    LOAD = 6
 
 
 # Reading a module variable is faster than reading an enum member.
-WRITE, ARRIVAL, TIMER, BATCH, CLIENT, APPLY = PendingEventKind
+WRITE, ARRIVAL, TIMER, BATCH, CLIENT, APPLY, LOAD = PendingEventKind
 
 
 @attrs.frozen
@@ -50,8 +51,8 @@ def pending_events(state: State) -> list[PendingEvent]:
     """Return all pending events, in the order in which they happen if the user performs no action.
 
     If several events are due at the same time, disk writes come first. Then follow messages in the
-    order in which they were sent, then timers, batches, clients and slow state machines. Events
-    that only a user can cause come last.
+    order in which they were sent, then timers, batches, clients, slow state machines and the load.
+    Events that only a user can cause come last.
     """
     every = list(_all(state))
     every.sort(key=_ORDER)
@@ -80,6 +81,9 @@ def _alarms(state: State) -> Iterator[PendingEvent]:
                 yield PendingEvent(APPLY, host.applies[0].due_us, host.id)
         if host.disk.writes and host.can_write:
             yield PendingEvent(WRITE, host.disk.writes[0].done_us, host.id)
+    last_us = max((it.load.began_us for it in state.clients.values() if it.load), default=0)
+    if (write_us := state.network.next_write_us(last_us)) < NEVER:
+        yield PendingEvent(LOAD, write_us, NETWORK)
     for client in state.clients.values():
         if client.alarm_us < NEVER:
             yield PendingEvent(CLIENT, client.alarm_us, client.id)

@@ -84,6 +84,8 @@ class Whiteboard(Action):
         for _, flight in sorted(world.flights.items()):
             world.schedule_flight(flight.hold(now) if self.is_on else flight.release(now))
         network = attrs.evolve(world.network, is_whiteboard=self.is_on)
+        if network.load:
+            network = attrs.evolve(network, load=attrs.evolve(network.load, since_us=now))
         because = () if self.is_on else (Explanation(CLOCK_RUNS, {}),)
         world.record(ActionPerformed(self), -1, NETWORK, network, because)
         world.find_move()

@@ -25,6 +25,7 @@ ROLES = action.ROLES
 Request = clients.Request
 Wake = clients.Wake
 SetRequests = clients.SetRequests
+SetLoad = clients.SetLoad
 ServerAction = servers.ServerAction
 Crash = servers.Crash
 Restart = servers.Restart

@@ -248,6 +248,7 @@ _UNUSUAL_KINDS: Kinds = (
     *(acts.VariantAction, acts.TimingAction, acts.FinishApply, acts.Reseed, acts.RedrawTimer),
     *(acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners, acts.Decide),
     *(acts.Whiteboard, acts.Appoint, acts.ExchangeMove, acts.CreateServer),
+    acts.SetLoad,
 )
 
 KINDS: Kinds = (
