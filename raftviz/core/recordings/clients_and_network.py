@@ -21,6 +21,7 @@ from raftviz.core.recordings.settings import (
     OWN_SETTINGS,
     decode_changed_options,
 )
+from raftviz.core.recordings.sites import SITES
 from raftviz.core.sim.clients.client import Client, LoadNotes, Operation
 from raftviz.core.sim.clients.load import Load
 from raftviz.core.sim.links.network import NOTHING, Link, LinkQuality, Network
@@ -41,6 +42,8 @@ _RARE = (
     "is_overruled",
     "is_whiteboard",
     "later_links",
+    "sites",
+    "isolated",
 )
 """Fields that are left out while they are 0 or empty."""
 
@@ -175,6 +178,8 @@ NETWORK = convert.table_of(
     later_links=_for_single_servers(_OWN_QUALITY),
     cuts=convert.several(Converter(_read_link, _write_link), frozenset),
     options=convert.plain(decode_changed_options, dict),
+    sites=SITES,
+    isolated=convert.several(convert.plain(valid.text), frozenset),
     timing=CHANGED_TIMING,
     load=convert.changes_of(Load, rate=LOAD_RATE, deadline_us=DEADLINE),
     overrides=_for_single_servers(OWN_SETTINGS),
@@ -217,5 +222,5 @@ def unknown_network(settings: Settings, untold: frozenset[str]) -> Network:
     """
     unknown = frozenset({"quality"}) if "latency_us" in untold else NOTHING
     if unknown:
-        return PartlyKnownNetwork(settings.quality, unknown=unknown)
-    return Network(settings.quality)
+        return PartlyKnownNetwork(settings.quality, sites=settings.sites, unknown=unknown)
+    return Network(settings.quality, sites=settings.sites)

@@ -53,7 +53,7 @@ _KINDS: dict[str, tuple[type[Event], tuple[str, ...]]] = {
     "write": (Wrote, ("failed",)),
     "apply": (Applied, ()),
     "wake": (Woke, ()),
-    "act": (ActionPerformed, ("act", "in_vain", "message")),
+    "act": (ActionPerformed, ("act", "in_vain", "message", "is_part")),
     "note": (UnexplainedChange, ("text", "violates")),
 }
 """The kinds of events in a recording, with the type of the event and the fields that only this kind has."""
@@ -172,7 +172,8 @@ class EventReader:
             valid.known_keys(message, frozenset({"id"}))
             choice = attrs.evolve(act.choice, id=get(message, "id", valid.integer, None))
             act = attrs.evolve(act, choice=choice)
-        return ActionPerformed(act, get(data, "in_vain", valid.sentence, ""))
+        is_part = get(data, "is_part", valid.truth, default=False)
+        return ActionPerformed(act, get(data, "in_vain", valid.sentence, ""), is_part=is_part)
 
     def _after(self, track: BranchBeingRead, event: Event, part: Address, data: JsonObject) -> Part:
         """Read the new state of the server, the client or the network to which the event belongs."""
@@ -246,6 +247,8 @@ def _own_fields(event: Event, context: DecodeContext) -> JsonObject:
             said: JsonObject = {"act": act_to_text(act)}
             if isinstance(act, MessageAction) and act.choice.id is not None:
                 said["message"] = {"id": act.choice.id}
+            if event.is_part:
+                said["is_part"] = True
             return {**said, "in_vain": note} if note else said
         case UnexplainedChange(text=text, violates=violates):
             return {

@@ -19,6 +19,7 @@ from raftviz.core.recordings.json_validation import (
     one_of,
     truth,
 )
+from raftviz.core.recordings.sites import SITES
 from raftviz.core.sim.actions.types import CHANGEABLE
 from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.server_settings import CLOCK_SPEEDS
@@ -109,6 +110,7 @@ _SETTINGS = convert.table_of(
     servers=None,
     members=None,
     start=None,
+    sites=None,
     retries_in_turn=None,
     rechecks=None,
     remembers_leader=None,
@@ -161,11 +163,18 @@ def encode_settings(settings: Settings, untold: Iterable[str] = ()) -> dict[str,
         data |= convert.write_fields(_OF_LOAD, settings, None, _NO_CONTEXT)
     if settings.members:
         data["members"] = settings.members
+    if settings.sites:
+        data["sites"] = SITES.write(settings.sites, None, _NO_CONTEXT)
     return {field: value for field, value in data.items() if field not in set(untold)}
 
 
 def decode_settings(value: Json, servers: int) -> tuple[Settings, frozenset[str]]:
     """Read the settings. Return the settings, and the names of the settings that are missing."""
-    table = {**_SETTINGS, **_OF_LOAD, "members": convert.plain(lambda it: integer(it, 0, servers))}
+    table = {
+        **_SETTINGS,
+        **_OF_LOAD,
+        "members": convert.plain(lambda it: integer(it, 0, servers)),
+        "sites": SITES,
+    }
     data = convert.read_fields(table, mapping(value), None, _NO_CONTEXT)
     return Settings(servers=servers, **data), SETTINGS - data.keys()

@@ -33,10 +33,11 @@ from raftviz.core.sim.actions.action import (
 )
 from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.actions.targets import KIND_WORDS
-from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, SetOption, Wake
+from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, ON_SITE_BY_WORD, SetOption, Wake
 from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.decisions.decision import BY_INDEX, DECISIONS, DELETE, NO_ENTRY
 from raftviz.core.sim.links.reach import Mishap
+from raftviz.core.sim.links.sites import NO_SITES, Sites, site_text
 from raftviz.core.sim.server_settings import (
     CLOCK_SPEEDS,
     LONGEST_SETTING_US,
@@ -218,6 +219,11 @@ def _read_members(line: TokenStream) -> tuple[Target, ...]:
     return tuple(voters)
 
 
+def _read_whole_site(line: TokenStream) -> str:
+    line.accept("site")
+    return line.site()
+
+
 def _read_switch(line: TokenStream) -> bool:
     word = line.take("“on” or “off”")
     if word.keyword not in ("on", "off"):
@@ -313,6 +319,11 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     ),
     (fields.Receivers,): FieldSyntax(
         "SERVERS", "S1 S3", _read_members, targets_text, _servers_words, names_servers=True
+    ),
+    (fields.SiteName,): FieldSyntax("SITE", "Rome", TokenStream.site, site_text, str),
+    # With the word “site”, the text can be read without knowing the cluster's sites.
+    (fields.WholeSite,): FieldSyntax(
+        "[site] SITE", "Oslo", _read_whole_site, lambda site: f"site {site_text(site)}", str
     ),
     (fields.Switch,): FieldSyntax("on   (or off)", "on", _read_switch, _option_text, _option_text),
     (fields.Flag,): FieldSyntax("", "", lambda _: True, lambda _: "", lambda _: ""),
@@ -545,7 +556,11 @@ def example_of(kind: type[Action]) -> str:
 
 
 def act_from_text(
-    text: str, servers: int, machine: str = "", naming: Naming = STANDARD_NAMING
+    text: str,
+    servers: int,
+    machine: str = "",
+    naming: Naming = STANDARD_NAMING,
+    sites: Sites = NO_SITES,
 ) -> Action:
     """Parse an action, such as ``crash S1``, for a cluster with this number of servers.
 
@@ -554,7 +569,7 @@ def act_from_text(
     ScriptError with the column of the first wrong word.
     """
     line = TokenStream(tokenize(text, 1), 1, len(text) + 1, servers, machine)
-    line.client_names = naming.clients
+    line.client_names, line.sites = naming.clients, sites
     act = read_act(line)
     line.end()
     for error in (*line.warnings, *line.typing_errors):
@@ -568,6 +583,8 @@ def read_act(line: TokenStream) -> Action:
     kind = BY_WORD.get(word.keyword)
     if kind is None:
         raise line.unknown(f"unknown action “{word.text}”", word, BY_WORD)
+    if kind.word in ON_SITE_BY_WORD and line.is_at_site():
+        kind = ON_SITE_BY_WORD[kind.word]
     values: dict[str, Any] = {}
     left = [*parts_of(kind)]
     if any(part.after == "->" for part in left):

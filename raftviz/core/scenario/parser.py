@@ -123,6 +123,8 @@ class ScenarioParser:
             if self._is_saved and "request" in source:
                 words = [*map(_as_saved, words)]
             line = TokenStream(words, number, len(source) + 1, servers, machine)
+            if settings:
+                line.sites = settings.sites
             self._line(line)
             self._draft.warnings += (
                 syntax_tree.ScenarioWarning(number, error.message) for error in line.warnings
@@ -146,6 +148,8 @@ class ScenarioParser:
             raise ScriptError(_VERSION_FIRST, end.number, 1)
         if draft.settings is None:
             raise ScriptError(_CLUSTER_FIRST, end.number, 1)
+        if fault := draft.settings.sites.fault(draft.settings.servers):
+            raise ScriptError(fault, draft.last_site_line, 1)
         if draft.look is not None:
             if not self._draft.has_ended:
                 raise end.error(END_IS_MISSING)
@@ -225,10 +229,14 @@ class ScenarioParser:
     def _act(self, line: TokenStream) -> None:
         word = line.peek()
         act = read_act(line)
-        names = self._draft.names
+        names, sites = self._draft.names, line.sites
+        if isinstance(act, acts.SiteAction | acts.Place) and not sites:
+            raise line.error(sites.unknown_text(act.site), word)
         for target in act.targets:
             if isinstance(target, str) and target not in (*acts.ROLES, "*", *names):
-                raise line.error(f"no earlier line defines a server named “{target}”", word)
+                what = "server or site" if sites and act.word in acts.ON_SITE_BY_WORD else "server"
+                hint = did_you_mean(target, (*names, *sites.names))
+                raise line.error(f"no earlier line defines a {what} named “{target}”{hint}", word)
         name = ""
         if line.accept("as"):
             if not isinstance(act, acts.ServerAction):
@@ -240,6 +248,8 @@ class ScenarioParser:
             name = line.quoted("a name")
             if name in (*acts.ROLES, "*"):
                 raise line.error(f"“{name}” is a reserved word. Choose a different name.", word)
+            if sites.find(name):
+                raise line.error(f"“{name}” is the name of a site. Choose a different name.", word)
             names.add(name)
         if act.creates_server:
             self._draft.new_servers += 1

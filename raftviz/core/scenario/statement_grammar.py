@@ -12,6 +12,7 @@ import attrs
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.cluster_grammar import read_cluster, read_server, read_variant
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
+from raftviz.core.scenario.site_grammar import read_round_trip, read_site
 from raftviz.core.scenario.tokens import Token, TokenStream
 from raftviz.core.sim.branch_statistics import BranchStatisticsCache
 from raftviz.core.sim.server_settings import heartbeat_warning
@@ -58,6 +59,8 @@ class ScenarioDraft:
     """The names that previous lines of the file have given to servers, such as ``"the old leader"``."""
     servers_with_term: set[int] = attrs.field(factory=set)
     """The servers whose initial term the file has set with ``term=``."""
+    last_site_line: int = 0
+    """The last ``site`` or ``round-trip`` line. Errors about the sites as a whole point to it."""
     warnings: list[syntax_tree.ScenarioWarning] = attrs.field(factory=list)
     last_at_us: int = -1
     """The latest time that the file has set in the current branch so far, in µs.
@@ -185,6 +188,24 @@ def _server(draft: ScenarioDraft, line: TokenStream) -> None:
     settings = _initial_settings(draft, line)
     server, disk = read_server(line, line.words[0], settings.start, draft.servers_with_term)
     draft.settings = attrs.evolve(settings, start={**settings.start, server: disk})
+
+
+@syntax("site NAME [SERVERS] [CLIENTS] [clients]", "site Oslo S1 S2 C1", is_heading=True)
+def _site(draft: ScenarioDraft, line: TokenStream) -> None:
+    """Put servers and clients in a site, such as a data center.
+
+    The word “clients” stands for the load and all clients that no site lists. Without it, they're spread over
+    the sites that start with servers.
+    """
+    draft.settings = attrs.evolve(_initial_settings(draft, line), sites=read_site(line))
+    draft.last_site_line = line.number
+
+
+@syntax("round-trip SITE SITE DURATION", "round-trip Oslo Rome 30ms", is_heading=True)
+def _round_trip(draft: ScenarioDraft, line: TokenStream) -> None:
+    """Set the round-trip time between two sites. Each way takes half of it. Every pair of sites needs one."""
+    draft.settings = attrs.evolve(_initial_settings(draft, line), sites=read_round_trip(line))
+    draft.last_site_line = line.number
 
 
 @syntax("variant VARIANT", "variant commit_any_term", is_heading=True)

@@ -9,11 +9,12 @@ from raftviz.core.scenario import typed_text
 from raftviz.core.scenario.variant_codes import variant_of
 from raftviz.core.sim.actions.action import ROLES, MessageSelector, Target
 from raftviz.core.sim.actions.targets import KIND_WORDS
+from raftviz.core.sim.links.sites import NO_SITES
 from raftviz.core.sim.settings import MAX_SERVERS
 from raftviz.core.sim.units import US_PER_S, duration_text
 from raftviz.raft.addresses import load_client_named
 from raftviz.raft.state_machine import INVALID_COMMAND, MACHINES, commands_text, standard_command
-from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.system.input_errors import ScriptError, did_you_mean, similar_word
 from raftviz.system.plain_text import QUOTES, plain
 from raftviz.system.plurals import counted
 from raftviz.system.terminal_command import terminal_command
@@ -127,6 +128,7 @@ class TokenStream:
         self.servers = servers
         self.machine = machine
         self.client_names: Mapping[int, str] = {}
+        self.sites = NO_SITES
         self.warnings: list[ScriptError] = []
         self.typing_errors: list[ScriptError] = []
         """Errors for valid commands that look mistyped. These are not ``warnings``, as a file may have such commands."""
@@ -273,6 +275,36 @@ class TokenStream:
         exact = {name: address for address, name in self.client_names.items()}
         folded = {name.casefold(): address for name, address in exact.items()}
         return exact.get(word.text) or folded.get(word.text.casefold(), 0)
+
+    def site_word(self) -> Token:
+        """Read the word that names a site."""
+        word = self.take("a site's name, such as “Oslo”")
+        if word.quoted or len(parts := word.text.split()) == 1:
+            return word
+        # Two names such as “eu-1 us” look like a number with its unit.
+        self.words.insert(self.at, Token(parts[1], word.column + len(parts[0]) + 1))
+        return Token(parts[0], word.column)
+
+    def site(self) -> str:
+        """Read a site. If the line doesn't know any ``sites``, accept each name."""
+        word = self.site_word()
+        if not self.sites:
+            return word.text
+        if site := self.sites.find(word.text):
+            return site
+        raise self.error(self.sites.unknown_text(word.text), word)
+
+    def is_at_site(self) -> bool:
+        """Return whether a site follows, where a server could follow too."""
+        word = self.peek()
+        if word is None or word.keyword == "site":
+            return word is not None
+        if word.quoted:
+            return bool(self.sites.find(word.text))
+        if word.keyword in ("a", "the") and word is not self.words[-1]:
+            return False
+        meant = similar_word(word.text, (*ROLES, *self.sites.names))
+        return bool(self.sites) and not (_SERVER.fullmatch(word.keyword) or meant in ROLES)
 
     def instant(self) -> int:
         """Read a time, such as ``900ms``, and return it in µs since the start."""

@@ -63,12 +63,14 @@ class Woke:
 class ActionPerformed:
     """A user, a lesson or a script performed an action.
 
-    If the action had no effect, ``note`` says why.
+    If the action had no effect, ``note`` says why. An action on several servers, such as a site's crash,
+    is followed by one event for each of them, which ``is_part`` of it. Parts are never saved or repeated.
     """
 
     act: Action
     note: str = ""
     refusal: ClientRefusal | None = attrs.field(default=None, eq=False, repr=False)
+    is_part: bool = attrs.field(default=False, repr=False)
 
     def note_words(self, naming: Naming) -> str:
         """Return the note with the name that its client has on the screen."""

@@ -91,6 +91,11 @@ class Record(msgspec.Struct, frozen=True, gc=False):
         )
 
     @property
+    def is_part(self) -> bool:
+        """Whether this event belongs to the action ``cause``, like one server's crash in a site's crash."""
+        return type(self.event) is ActionPerformed and self.event.is_part
+
+    @property
     def keeps_server(self) -> bool:
         """Whether a running server only handled a message or a timeout, and its state and disk are the same."""
         old, new = self.before, self.after
@@ -236,7 +241,7 @@ class Branch:
         for record in records:
             times.append(record.time_us)
             by_part[record.part].append(local)
-            if type(record.event) is ActionPerformed:
+            if type(record.event) is ActionPerformed and not record.event.is_part:
                 self._note_act(record, local)
             before, after = record.before, record.after
             if after is not before and isinstance(after, Host) and isinstance(before, Host):

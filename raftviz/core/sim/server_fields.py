@@ -12,11 +12,13 @@ import attrs
 
 from raftviz.core.sim.history import Part
 from raftviz.core.sim.links.network import SettingValue
+from raftviz.core.sim.links.sites import Sites
 from raftviz.core.sim.server_settings import setting_words
 from raftviz.core.sim.units import NEVER, in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import FollowerRead, Persistent, role_name
+from raftviz.system.word_lists import listed
 
 
 @attrs.frozen
@@ -92,6 +94,10 @@ def _settings_text(changes: Mapping[str, SettingValue], _: Naming) -> str:
 def _overrides_text(overrides: Mapping[int, Mapping[str, SettingValue]], naming: Naming) -> str:
     parts = (f"{_settings_text(own, naming)} for {naming.name(n)}" for n, own in overrides.items())
     return "; ".join(parts) or "none"
+
+
+def _sites_text(sites: Sites, naming: Naming) -> str:
+    return "; ".join(f"{site.name}: {naming.names(site.servers)}" for site in sites) or "none"
 
 
 def _backup_text(backup: Persistent | None, _: Naming) -> str:
@@ -251,6 +257,8 @@ CLIENT_FIELDS = _by_name(
 NETWORK_FIELDS = _by_name(
     PartField("cuts", "cut links"),
     PartField("groups", "partition"),
+    PartField("isolated", "isolated sites", lambda sites, _: listed(sorted(sites)) or "none"),
+    PartField("sites", text=_sites_text),
     PartField("quality"),
     PartField("links"),
     PartField("later_links", "servers with different links to new servers", _servers_text),

@@ -16,6 +16,7 @@ from raftviz.core.sim.actions.action import (
 from raftviz.core.sim.actions.moves import timed_option_obstacle
 from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.settings import FOR, chosen_server, for_server, network_with
+from raftviz.core.sim.actions.sites import Place
 from raftviz.core.sim.actions.targets import leader_of, resolve
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
@@ -51,6 +52,7 @@ class CreateServer(Action):
     """Start a new server with an empty disk and the next number, such as S6 in a cluster of five.
 
     It isn't a member until you list it in “members”. During a partition, it can't reach any other server.
+    It goes to the first of the sites that have the fewest servers, but at least one.
     """
 
     word = "new-server"
@@ -68,7 +70,13 @@ class CreateServer(Action):
     def perform(self, world: World) -> None:
         """Create the server."""
         self.check(world)
-        world.create_server(ActionPerformed(self))
+        cause, server = len(world.branch), world.create_server(ActionPerformed(self)).part
+        if site := world.network.sites.site_of(server):
+            placed = attrs.evolve(
+                world.network, sites=world.network.sites.with_server_in(server, site)
+            )
+            event = ActionPerformed(Place(server, site), is_part=True)
+            world.record(event, cause, NETWORK, placed, ())
 
 
 @attrs.frozen

@@ -15,6 +15,7 @@ from raftviz.core.sim.history import NETWORK
 from raftviz.core.sim.links.network import Flight, HeldFlight, Network
 from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.core.sim.world import World
+from raftviz.raft.addresses import name
 from raftviz.raft.reasons import EXCEPTION, Explanation
 
 NO_CUT_LINK = "no links are cut"
@@ -73,7 +74,15 @@ def _directions(
 
 
 @attrs.frozen
-class Partition(NetworkAction):
+class SplitAction(NetworkAction):
+    """An action that partitions the network."""
+
+    def _because(self) -> tuple[Explanation, ...]:
+        return (Explanation(faults.PARTITION, {}),)
+
+
+@attrs.frozen
+class Partition(SplitAction):
     """Split the servers into groups that can't reach each other.
 
     Any servers you leave out form one more group.
@@ -104,8 +113,25 @@ class Partition(NetworkAction):
 
 
 @attrs.frozen
+class Isolate(SplitAction):
+    """Cut a server off from all other servers. Clients can still reach it, and an earlier partition stays."""
+
+    target: Target
+
+    word = "isolate"
+    activity = "isolate servers"
+
+    def _network_after(self, context: ActionContext) -> Network:
+        network, server = context.network, resolve(context, self.target)
+        groups = network.groups or (frozenset(context.hosts),)
+        if not any(server in group and len(group) > 1 for group in groups):
+            raise NoEffect(f"{name(server)} is already cut off from all other servers")
+        return network.split(network.groups_apart((server,), context.hosts))
+
+
+@attrs.frozen
 class Heal(NetworkAction):
-    """End the partition and restore all cut links."""
+    """End the partition, reconnect isolated servers and sites, and restore all cut links."""
 
     word = "heal"
     phrase = "heal the network"
@@ -114,7 +140,7 @@ class Heal(NetworkAction):
     def _network_after(self, context: ActionContext) -> Network:
         if not context.network.groups and not context.network.cuts:
             raise NoEffect(NO_CUT_LINK)
-        return attrs.evolve(context.network, groups=(), cuts=frozenset())
+        return attrs.evolve(context.network, groups=(), cuts=frozenset(), isolated=frozenset())
 
     def _because(self) -> tuple[Explanation, ...]:
         return (Explanation(faults.HEAL, {}),)
@@ -177,6 +203,9 @@ def with_quality(
     else:
         changed, quality = _directions(context, link), network.quality
     links = {link: attrs.evolve(network.quality_of(*link), **changes) for link in changed}
+    if link is None and server is None and "latency_us" in changes:
+        usual = attrs.evolve(network, quality=quality).usual_latency_us
+        links = {link: attrs.evolve(own, latency_us=usual(*link)) for link, own in links.items()}
     return attrs.evolve(
         network, quality=quality, links={**network.links, **links}, later_links=later
     )
@@ -229,7 +258,7 @@ class SetReorder(_SetPercentage):
 
 @attrs.frozen
 class SetLatency(NetworkAction):
-    """Set how long messages take to arrive."""
+    """Set how long messages take to arrive (one way). Without “on” or “for”, round trips between sites stay."""
 
     latency_us: action.LatencyRange
     link: action.Link | None = attrs.field(default=None, metadata={"after": "on"})

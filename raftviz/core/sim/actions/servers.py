@@ -16,7 +16,7 @@ from raftviz.core.sim.world import World
 from raftviz.raft.addresses import name
 from raftviz.raft.extensions.reads import without_lease
 from raftviz.raft.inputs import BatchDue, TimerFired
-from raftviz.raft.reasons import EXCEPTION, Explanation, Reason
+from raftviz.raft.reasons import EXCEPTION, Because, Explanation, Reason
 from raftviz.raft.server import Leader, Persistent, server_after_restart
 from raftviz.system.word_lists import listed
 
@@ -79,6 +79,10 @@ class Crash(ServerAction):
     statuses = (Status.UP, Status.PAUSED)
 
     def _change(self, world: World, host: Host) -> None:
+        world.record(ActionPerformed(self), -1, host.id, *self.outcome(world, host))
+
+    def outcome(self, world: World, host: Host) -> tuple[Host, Because]:
+        """Return the server after its crash, and the explanation."""
         saved = world.cluster_of(host.id).rules.recovered(host.disk.durable) or host.disk.durable
         disk = replace(host.disk, durable=saved)
         after = host_after_crash(replace(host, disk=disk), world.settings.options.blank)
@@ -86,9 +90,7 @@ class Crash(ServerAction):
         if lost := unsaved_state_text(host.server.persistent, disk.durable):
             was_writing = bool(disk.writes) and disk.writes[-1].persistent == host.server.persistent
             values |= {"lost": lost, "was_writing": int(was_writing), **EXCEPTION}
-        world.record(
-            ActionPerformed(self), -1, host.id, after, (Explanation(faults.CRASH, values),)
-        )
+        return after, (Explanation(faults.CRASH, values),)
 
 
 @attrs.frozen
@@ -100,6 +102,10 @@ class Restart(ServerAction):
     statuses = (Status.CRASHED,)
 
     def _change(self, world: World, host: Host) -> None:
+        world.record(ActionPerformed(self), -1, host.id, *self.outcome(world, host))
+
+    def outcome(self, world: World, host: Host) -> tuple[Host, Because]:
+        """Return the server after its attempt to start, and the explanation."""
         recovered, because = _read_disk(world, host)
         if recovered is None:
             after = replace(host, refuses=str(because[0].statement))
@@ -118,7 +124,7 @@ class Restart(ServerAction):
                 # vote yet.
                 heard_us=world.time_us if uses_leases else None,
             )
-        world.record(ActionPerformed(self), -1, host.id, after, because)
+        return after, because
 
 
 @attrs.frozen

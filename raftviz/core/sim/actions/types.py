@@ -15,6 +15,7 @@ from raftviz.core.sim.actions import (
     network,
     servers,
     settings,
+    sites,
     variants,
 )
 
@@ -45,7 +46,9 @@ FreeDisk = disks.FreeDisk
 FailWrite = disks.FailWrite
 FinishWrite = disks.FinishWrite
 FailApply = disks.FailApply
+SplitAction = network.SplitAction
 Partition = network.Partition
+Isolate = network.Isolate
 Heal = network.Heal
 Cut = network.Cut
 Restore = network.Restore
@@ -53,6 +56,12 @@ SetLoss = network.SetLoss
 SetDuplication = network.SetDuplication
 SetReorder = network.SetReorder
 SetLatency = network.SetLatency
+SiteAction = sites.SiteAction
+EachServerAction = sites.EachServerAction
+CrashSite = sites.CrashSite
+RestartSite = sites.RestartSite
+IsolateSite = sites.IsolateSite
+Place = sites.Place
 MessageAction = messages.MessageAction
 Drop = messages.Drop
 Duplicate = messages.Duplicate
@@ -88,13 +97,16 @@ Copy = moves.Copy
 ACTIONS: tuple[type[Action], ...] = tuple(
     kind
     for module in (
-        clients, servers, disks, network, messages, decisions, cluster, settings, variants, chance,
-        moves,
+        clients, servers, disks, network, sites, messages, decisions, cluster, settings, variants,
+        chance, moves,
     )
     for kind in vars(module).values()
     if isinstance(kind, type) and kind.__module__ == module.__name__ and hasattr(kind, "word")
 )  # fmt: skip
 """All actions. To add an action, write its class in one of these modules."""
 
-BY_WORD = {kind.word: kind for kind in ACTIONS}
+BY_WORD = {kind.word: kind for kind in ACTIONS if not issubclass(kind, SiteAction)}
 """All actions, by the first word in scenarios, such as ``crash``."""
+
+ON_SITE_BY_WORD = {kind.word: kind for kind in ACTIONS if issubclass(kind, SiteAction)}
+"""The actions that these words stand for if a site follows them, as in ``crash Oslo``."""

@@ -249,6 +249,7 @@ _UNUSUAL_KINDS: Kinds = (
     *(acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners, acts.Decide),
     *(acts.Whiteboard, acts.Appoint, acts.ExchangeMove, acts.CreateServer),
     acts.SetLoad,
+    *(acts.Isolate, acts.SiteAction, acts.Place),
 )
 
 KINDS: Kinds = (
@@ -256,7 +257,7 @@ KINDS: Kinds = (
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),
 )
-"""The kinds of random actions: all except bugs, decisions, moves, new servers and those in ``odd_servers``.
+"""The kinds of random actions: all except bugs, decisions, moves, new servers, isolation, sites and those in ``odd_servers``.
 
 The user chooses a repeated kind more often.
 """
