@@ -421,6 +421,14 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         search_words=("lastLogIndex", "lastLogTerm", "candidateId"),
     ),
     GlossaryEntry(
+        "round trip",
+        "The time a message takes to reach another [server], plus the time the response takes to come back. "
+        "A [leader] needs one round trip to its nearest [majority] before an [entry] is [committed].",
+        "§5.3, §5.6",
+        search_words=("RTT",),
+        is_linked=False,
+    ),
+    GlossaryEntry(
         "safe entry",
         "An [entry] that every [leader] in a future [term] will have and keep. Every [committed] entry is "
         "safe. An entry can be safe even before it's committed, if no server without it can ever win an "
@@ -448,6 +456,13 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         search_words=("exactly once", "duplicate", "serial number", "idempotent"),
     ),
     GlossaryEntry(
+        "site",
+        "A place whose [servers] can all fail together, such as a data center or an availability zone. "
+        "A [cluster] survives losing a site if the servers in the other sites form a [majority].",
+        "raftviz",
+        search_words=("data center", "zone", "region", "failure domain"),
+    ),
+    GlossaryEntry(
         "snapshot",
         "A copy of the [state machine]'s data. It holds the result of all [log] [entries] up to some [index], "
         "so it can replace them. Its metadata records that index, the last entry's [term], and the cluster's "
@@ -468,6 +483,14 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "An [election] where the [votes] are divided among several [candidates], so none of them gets a "
         "[majority]. After a random [election timeout], a new election starts.",
         "§5.2",
+    ),
+    GlossaryEntry(
+        "stall",
+        "A period when [clients] keep sending writes but none succeeds, for example while the [cluster] "
+        "replaces a crashed [leader] or can't form a [majority].",
+        "raftviz",
+        search_words=("downtime",),
+        is_linked=False,
     ),
     GlossaryEntry(
         "state machine",

@@ -45,7 +45,7 @@ SYNONYMS = (
     "exist occur arise valid possible; fix repair; include contain hold; most max maximum; not no never; "
     "partition isolated disconnected separated unreachable minority; decrease shrink backwards; high higher "
     "highest large larger big bigger huge; size big large; long longer longest; short small low tiny fewer; "
-    "increase increment grow bump raise; latency distant far datacenter continent world wan region; reject "
+    "increase increment grow bump raise; latency distant distance far continent world wan region; reject "
     "refuse deny ignore; safe safety unsafe dangerous harm risk risky; gap hole; figure fig; elect election "
     "choose chosen pick; win won winner beat; tie split draw; random randomized jitter; timeout timer expire; "
     "apply execute run; acknowledge acknowledgment ack confirm; replicate copy propagate; send sent carry; "
@@ -58,7 +58,8 @@ SYNONYMS = (
     "three 3; four 4; five 5; six 6; seven 7; odd even; theme mode; think believe; switch change; guarantee "
     "ensure prevent avoid; often interval frequency regularly; disturb disrupt depose; welcome course; "
     "recording trace; screenshot picture image; edit rename; enlarge maximize; violation contradiction; "
-    "reduce less; text font; agree match converge; differ disagree diverge"
+    "reduce less; text font; agree match converge; differ disagree diverge; site datacenter dc zone az "
+    "region rack location; tiebreaker witness arbiter"
 )
 """Words that learners use for the same thing, with semicolons between the groups. Endings do not matter."""
 
@@ -77,6 +78,9 @@ _PHRASES = {
     r"figur(es?|ed|ing) out": "find",
     rf"({_HIGHER} terms?|terms? (that )?(is |s )?({_HIGHER} than|ahead of))": "higher term",
     r"no op": "noop",
+    r"data ?cent(er|re)s?": "datacenter",
+    r"availability zones?": "zone",
+    r"tie break(ers?|ing)": "tiebreaker",
     r"exactly once": "duplicate",
     r"(thr[eo]w[ns]?|throwing) (away|out)": "discard",
     r"(point|purpose) of": "need",
