@@ -192,6 +192,26 @@ def test_a_question_about_what_a_run_shows_finds_its_answer(typed: str, title: s
         assert questions.search(typed)[0].title == title
 
 
+@pytest.mark.slow
+def test_questions_about_sites_find_their_answers() -> None:
+    titles = {
+        "can we lose an availability zone": "How many zones do I need so that one zone can fail?",
+        "only 2 datacentres": "Are two data centers enough?",
+        "tiebreaker": "What is a tie-breaker site?",
+        "slow commits in a multi-region cluster": "What does distance cost a write?",
+        "timeouts across data centers": "Which timeouts do I need across regions?",
+        "failed vs unknown writes": "Did my write fail, or is its result unknown?",
+    }
+    with closing(ArticleIndex()) as questions:
+        questions.add(question_articles())
+        assert {typed: questions.search(typed)[0].title for typed in titles} == titles
+
+
+@pytest.mark.parametrize("typed", ["data center", "datacenter", "data centre", "availability zone"])
+def test_other_names_of_a_site_find_its_definition(index: ArticleIndex, typed: str) -> None:
+    assert index.search(typed)[0].target == "site"
+
+
 @pytest.mark.parametrize(
     ("typed", "other", "same"),
     [
