@@ -47,6 +47,7 @@ from raftviz.ui.stage.model.servers import (
     server_state,
 )
 from raftviz.ui.stage.model.sides import SideState, side_states
+from raftviz.ui.stage.model.sites import SiteMap, site_map
 from raftviz.ui.stage.model.tallies import Tally, tallies_at
 
 _OF_ELECTIONS = "roles", "terms", "votes"
@@ -72,6 +73,7 @@ class StageBackdrop:
     around: Surroundings
     is_quiet: bool = False
     is_planned: bool = False
+    sites: SiteMap | None = None
 
     def side_number(self, server: int) -> int:
         """Return the number of a server's side, which decides its tint. Without a tear, return 0."""
@@ -344,6 +346,7 @@ def _backdrop(
         badge_words(bugs, are_named=bool(moment.named_variants)) if bugs else (),
         around,
         is_planned=is_planned,
+        sites=site_map(network.sites, servers),
     )
 
 

@@ -36,6 +36,7 @@ Read in this order:
 
 1. ``frames`` asks the model, ``scene`` arranges its values, and ``picture`` is the result.
 2. Where things stand: ``layout``, ``signs``, ``link_curves``, then ``tear``, ``client_sides`` and ``tally_layout``.
+   A cluster with sites has ``site_layout`` and ``round_trip_layout``.
 3. How messages move: ``message_data``, ``trajectories``, ``token_courses``, then ``course_search``.
 4. How they are drawn: ``shapes``, ``glyphs`` and ``message_glyphs``. ``painter`` paints them with Qt.
 5. Input: ``display``, ``widget``, ``commands`` and ``controller``.

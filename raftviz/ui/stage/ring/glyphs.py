@@ -164,13 +164,17 @@ def _side_tint(sign: symbol_data.SideSign, theme: Theme) -> str:
 
 def side(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
     """Draw the region of a side between its tears."""
-    area = sign.area
-    yield Figure(polygon(area.outline), fill=_side_tint(sign, theme))
+    yield Figure(polygon(sign.area.outline), fill=_side_tint(sign, theme))
+    yield from side_tears(sign, theme)
+
+
+def side_tears(sign: symbol_data.SideSign, theme: Theme) -> Drawing:
+    """Draw the tears of a side, or the lines of a planned one."""
     if sign.is_planned:
-        border = polylines(*((line[:2], line[2:]) for line in area.tears))
+        border = polylines(*((line[:2], line[2:]) for line in sign.area.tears))
         yield Figure(border, planned_stroke(theme, 2))
-        return
-    yield from _tears(area.tears, sign.font, theme)
+    else:
+        yield from _tears(sign.area.tears, sign.font, theme)
 
 
 def side_platform(platform: Platform, sign: symbol_data.SideSign, theme: Theme) -> Drawing:

@@ -4,6 +4,7 @@ The servers are on a ring that is as large as possible, because the messages nee
 The clients stand in a row above the ring, which has its room from the start.
 """
 
+from bisect import bisect_left
 from collections.abc import Sequence
 from functools import lru_cache
 from itertools import accumulate, chain, pairwise
@@ -68,6 +69,18 @@ _SLIDE_WIDTH, _SLIDE_HEIGHT = 19, 22
 """On a slide, the text grows until the diagram has this width or this height, in text sizes."""
 
 
+def usual_font(size: tuple[float, float], text_scale: float) -> int:
+    """Return the text size of a diagram, in pixels."""
+    side = min(size[0] / 1.15, size[1])
+    least = _FONT * text_scale if text_scale > 1 else max(SMALLEST_FONT, min(_FONT, side / 29))
+    return round(max(least, (0.6 + 0.4 * text_scale) * side / 36))
+
+
+def slide_font(size: tuple[float, float], text_scale: float) -> int:
+    """Return the text size of a diagram on a slide, in pixels."""
+    return round(max(_FONT * text_scale, min(size[0] / _SLIDE_WIDTH, size[1] / _SLIDE_HEIGHT)))
+
+
 @lru_cache(maxsize=64)
 def layout(
     size: tuple[float, float],
@@ -87,19 +100,17 @@ def layout(
     A ``harmed`` client is wider than the others. A long ``badge`` gets several lines.
     If only some clients are ``placed``, they stand in this order.
     """
-    side = min(size[0] / 1.15, size[1])
-    least = _FONT * text_scale if text_scale > 1 else max(SMALLEST_FONT, min(_FONT, side / 29))
-    font = round(max(least, (0.6 + 0.4 * text_scale) * side / 36))
-    plan, row, room = _empty_layout(size, font, text_scale, badge)
+    font = usual_font(size, text_scale)
+    plan, row, room = empty_layout(size, font, text_scale, badge)
     if keeps_badge_room:
-        room = room._replace(h=min(room.h, _empty_layout(size, font, text_scale, " ")[2].h))
+        room = room._replace(h=min(room.h, empty_layout(size, font, text_scale, " ")[2].h))
     if len(servers) == 5 and room.h > max(26 * font, 0.9 * room.w):
         # The two lowest servers and their tallies leave no corner for the words of a side.
         room = room._replace(h=room.h - line_height(font))
-    plan = _with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
-    pills = dict.fromkeys(clients, row._replace(w=0)) | _pills(row, placed or clients, harmed, font)
+    plan = with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
+    pills = dict.fromkeys(clients, row._replace(w=0)) | client_boxes(row, placed or clients, harmed, font)
     plan = attrs.evolve(plan, clients=pills, client_row=row)
-    usual = _pills(row, range(FEW_CLIENTS), (), font).values()
+    usual = client_boxes(row, range(FEW_CLIENTS), (), font).values()
     starts = tuple([pill.at(0.5, 1) for pill in usual])
     order = order or with_neighbors(servers, groups)
     return with_sides(plan, groups, order, row.y + row.h + 5, starts)
@@ -117,12 +128,12 @@ def reserved_layout(
     order: Order,
 ) -> RingLayout:
     """Return the positions of these servers and clients among all that have a place in the reserved room."""
-    font = round(max(_FONT * text_scale, min(size[0] / _SLIDE_WIDTH, size[1] / _SLIDE_HEIGHT)))
-    plan, row, room = _empty_layout(size, font, text_scale, reserved.badge)
+    font = slide_font(size, text_scale)
+    plan, row, room = empty_layout(size, font, text_scale, reserved.badge)
     row = row._replace(h=min(2 * line_height(font) + 0.6 * font, 0.16 * plan.height))
     top = row.y + row.h + 2.2 * font if reserved.contacts else _MARGIN + _TALLY * font
     room = room._replace(y=top, h=room.y + room.h - top)
-    plan = _with_ring(plan, reserved.servers, room, 0.25, _SLIDE_RING)
+    plan = with_ring(plan, reserved.servers, room, 0.25, _SLIDE_RING)
     contacts = [*reserved.contacts]
     if reserved.groups:  # The clients stand in the order of their sides and servers, so that their lines do not cross.
         last = with_neighbors(tuple(sorted(chain(*reserved.groups))), reserved.groups)
@@ -131,7 +142,7 @@ def reserved_layout(
             it: fmean(xs.get(other, 0) for other in side) for side in reserved.groups for it in side
         }
         contacts.sort(key=lambda contact: (middles.get(contact[1], 0), xs.get(contact[1], 0)))
-    pills = _pills(row, [client for client, _ in contacts], reserved.harmed, font)
+    pills = client_boxes(row, [client for client, _ in contacts], reserved.harmed, font)
     plan = attrs.evolve(
         plan,
         servers={server: plan.servers[server] for server in servers},
@@ -141,7 +152,7 @@ def reserved_layout(
     return with_sides(plan, groups, order, row.y + row.h + 5 if reserved.contacts else 4)
 
 
-def _empty_layout(
+def empty_layout(
     size: tuple[float, float], font: float, text_scale: float, badge: str
 ) -> tuple[RingLayout, Box, Box]:
     """Return a layout without servers and clients, the row for the clients, and the room for the servers."""
@@ -167,17 +178,18 @@ def _empty_layout(
     return plan, row, room
 
 
-def _with_ring(
-    plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios
+def with_ring(
+    plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios, top: float = 0
 ) -> RingLayout:
+    """Return the layout with a ring in a room. The place ``top``, which can be between two servers, is uppermost."""
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
     # In a small ring, the words of tokens need the room.
     if len(servers) > 3 or plan.width <= _NARROW:
         wanted = min(wanted, max(_RADII[-1] * plan.font, sqrt(plan.width * plan.height) / 13.5))
     if plan.width <= _NARROW:
         ratios = _TALLEST, ratios[1]
-    radius = _largest_radius(len(servers), room, wanted, share, ratios)
-    ring, spots = _on_ring(len(servers), room, radius, ratios)
+    radius = _largest_radius(len(servers), room, wanted, share, ratios, top)
+    ring, spots = _on_ring(len(servers), room, radius, ratios, top)
     return attrs.evolve(
         plan,
         ring=ring,
@@ -196,15 +208,15 @@ def _badge_lines(text: str, width: float, font: float) -> int:
     return 2
 
 
-def _pills(
+def client_boxes(
     row: Box, clients: Sequence[Address], harmed: Sequence[Address], font: float
 ) -> dict[Address, Box]:
     """Return the places of clients in a row. While it has room, a further client moves no other one."""
     if clients[1:] and row.w < _NARROWEST_PILL * font * len(clients) and row.h > 2 * font + 2:
         upper, half = row._replace(h=row.h / 2 - 1), len(clients) // 2
         if not any(client in harmed for client in clients):
-            lower = _pills(upper.moved(0, upper.h + 2), clients[half:], (), font)
-            return _pills(upper, clients[:half], (), font) | lower
+            lower = client_boxes(upper.moved(0, upper.h + 2), clients[half:], (), font)
+            return client_boxes(upper, clients[:half], (), font) | lower
     weights = [max(1.7, len(clients) / 2) if client in harmed else 1.0 for client in clients]
     usual = min(max(_PILL * font, row.w / FEW_CLIENTS), _WIDEST_PILL * font)
     unit = min(usual, row.w / max(1.0, sum(weights)))
@@ -215,14 +227,14 @@ def _pills(
     return pills
 
 
-def _largest_radius(count: int, box: Box, radius: float, share: float, ratios: _Ratios) -> float:
+def _largest_radius(count: int, box: Box, radius: float, share: float, ratios: _Ratios, top: float) -> float:
     """Return the largest radius up to ``radius`` with which a ring of servers fits in a box.
 
     The radius is at most the fraction ``share`` of the distance between two servers.
     """
 
     def fits() -> bool:
-        spots = _on_ring(count, box, radius, ratios)[1]
+        spots = _on_ring(count, box, radius, ratios, top)[1]
         nearest = min((hypot(p.x - q.x, p.y - q.y) for p, q in pairwise(spots)), default=1e9)
         has_room = 2 * (radius + rim_room(radius)) <= min(box.w, box.h) + 6
         return has_room and radius <= min(share, 0.4) * nearest
@@ -233,14 +245,14 @@ def _largest_radius(count: int, box: Box, radius: float, share: float, ratios: _
 
 
 def _on_ring(
-    count: int, box: Box, radius: float, ratios: _Ratios
+    count: int, box: Box, radius: float, ratios: _Ratios, top: float
 ) -> tuple[Ring, list[RingPosition]]:
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
     filling = wide / high * (sin(pi / 3) if count == 3 else 1)  # A triangle is wider than high.
     ratio = round(min(ratios[1], max(ratios[0], filling)), 2)
-    shape = _ring_shape(count, ratio)
+    shape = _ring_shape(count, ratio, top)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
     b = min(b, (5.5 if count < 3 else 99) * radius)
@@ -252,7 +264,7 @@ _STEPS = 360
 
 
 @lru_cache(maxsize=128)
-def _ring_shape(count: int, wide: float) -> tuple[RingPosition, ...]:
+def _ring_shape(count: int, wide: float, top: float) -> tuple[RingPosition, ...]:
     """Return positions at equal distances on a ring with a height of 2, clockwise from the top.
 
     In a wide ring, two servers are at the left and the right.
@@ -262,10 +274,9 @@ def _ring_shape(count: int, wide: float) -> tuple[RingPosition, ...]:
     start = -pi if count == 2 and wide > 1 else -pi / 2
     angles = [start + 2 * pi * i / _STEPS for i in range(_STEPS + 1)]
     chords = [hypot(wide * (cos(q) - cos(p)), sin(q) - sin(p)) for p, q in pairwise(angles)]
-    lengths, spots, at = [*accumulate(chords, initial=0.0)], [], 0
-    for goal in (lengths[-1] * i / count for i in range(count)):
-        while lengths[at + 1] < goal - 1e-9:
-            at += 1
+    lengths, spots = [*accumulate(chords, initial=0.0)], []
+    for goal in (lengths[-1] * ((i - top) % count) / count for i in range(count)):
+        at = bisect_left(lengths, goal - 1e-9, lo=1) - 1
         angle = start + 2 * pi * (at + (goal - lengths[at]) / chords[at]) / _STEPS
         nx, ny = cos(angle) / wide, sin(angle)
         length = hypot(nx, ny)

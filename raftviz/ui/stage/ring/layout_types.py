@@ -1,6 +1,6 @@
 """The types that describe a layout of the cluster diagram."""
 
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from math import atan2, hypot, sqrt, tau
 from typing import Any, NamedTuple
 
@@ -113,6 +113,29 @@ class SideArea:
         return not is_torn and all(map(self.faces, box.corners))
 
 
+class SiteArea(NamedTuple):
+    """A site: the ``spots`` of its servers, clockwise, and its ``plate``, which has its title and its clients.
+
+    A site without servers has one empty spot.
+    """
+
+    name: str
+    servers: tuple[int, ...]
+    spots: tuple[Point, ...]
+    plate: Box
+    title: Box
+    client_row: Box
+
+
+class RoundTripLabel(NamedTuple):
+    """The round trip between the two sites at the ``ends``, or else a list of several. ``words`` is a sentence."""
+
+    lines: tuple[str, ...]
+    box: Box
+    words: str
+    ends: tuple[Point, ...] = ()
+
+
 @attrs.frozen(eq=False)
 class RingLayout:
     """The positions of all objects in a diagram.
@@ -138,6 +161,20 @@ class RingLayout:
     """What an author calls some of the servers, and where these words stand."""
     client_row: Box = Box(0, 0, 0, 0)  # noqa: RUF009 - a box is immutable
     """The room of all clients, also of those that are still to come."""
+    sites: tuple[SiteArea, ...] = ()
+    round_trips: tuple[RoundTripLabel, ...] = ()
+    ground: Box = Box(0, 0, 0, 0)  # noqa: RUF009 - a box is immutable
+    """With sites, the room between their plates."""
+
+    @cached_property
+    def site_boxes(self) -> tuple[Box, ...]:
+        """The plates and the round trips, which nothing may cover."""
+        return *[area.plate for area in self.sites], *[label.box for label in self.round_trips]
+
+    @property
+    def site_radius(self) -> float:
+        """How far the area of a site reaches around each of its servers."""
+        return self.reach + 4
 
     @property
     def reach(self) -> float:
@@ -152,11 +189,17 @@ class RingLayout:
         return x + w / 2, y + h / 2
 
     def anchor(self, address: Address, across: float = 0.5) -> tuple[float, float]:
-        """Return the point at which the curves of a server or a client aim. Those of a client end below it."""
+        """Return the point at which the curves of a server or a client aim. Those of a client end beside it."""
         if address > 0:
             return self.center(address)
-        x, y = self.clients[address].at(across, 1)
+        if self.is_below_ring(box := self.clients[address]):
+            return box.at(across, 0)[0], box.y - self.token
+        x, y = box.at(across, 1)
         return x, y + self.token
+
+    def is_below_ring(self, client: Box) -> bool:
+        """Return whether a client stands at a site in the lower row."""
+        return bool(self.sites) and client.y > self.ring.y
 
     def crown_room(self, server: int) -> Box:
         """Return where the crown of a server would be. It is always kept free, so an election moves nothing."""
@@ -217,6 +260,7 @@ class RingLayout:
             and not any(map(box.touches, self.clients.values()))
             and not any(box.touches(area.caption) for area in self.sides)
             and not any(box.touches(label) for _, label in self.server_labels)
+            and not any(map(box.touches, self.site_boxes))
         )
 
 

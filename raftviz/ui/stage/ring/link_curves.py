@@ -257,6 +257,8 @@ def _cheapest(plan: RingLayout, server: int, routes: list[tuple[float, _Route]])
     discs = [plan.center(other) for other in plan.servers if other != server]
     top = plan.clients[-1].at(0, 1)[1]
     room = Box(0, top, plan.width, plan.footer.y - top).grown(-plan.token, 0)
+    if plan.sites:
+        room = room._replace(y=plan.ground.y, h=plan.ground.h).grown(0, plan.token)
     best, least = None, inf
     for effort, route in routes:
         if effort >= least:
@@ -281,7 +283,7 @@ def _cheapest(plan: RingLayout, server: int, routes: list[tuple[float, _Route]])
 def _points_at(curve: LinkCurve, client: Box) -> bool:
     """Return whether the arrowhead of a curve points into a client, and doesn't just graze its corner."""
     (dx, dy), rise = curve.direction(1), curve.y2 - client.at(0, 0.5)[1]
-    return dy < 0 and client.x <= curve.x2 - rise * dx / dy <= client.x + client.w
+    return dy * rise < 0 and client.x <= curve.x2 - rise * dx / dy <= client.x + client.w
 
 
 def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:
@@ -295,6 +297,7 @@ def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:
         rooms += [(tally_room(plan, at), 2) for at in neighbors(plan, server)]
     rooms += [(area.caption, 2) for area in plan.sides]
     rooms += [(box, 2) for _, box in plan.server_labels]
+    rooms += [(label.box, 4) for label in plan.round_trips]
     return [(box.grown(3, 3), cost) for box, cost in rooms if box and box.h]
 
 

@@ -154,9 +154,10 @@ def _ticket(
 
 
 def _regrouped(old: ClusterPicture, new: ClusterPicture) -> Iterator[Motion]:
-    """Let the servers glide to their places, if a partition or a new server has moved them."""
+    """Let the servers glide to their places, if a partition, a site or a new server has moved them."""
     sides = [[area.servers for area in picture.plan.sides] for picture in (old, new)]
-    if sides[0] == sides[1] and len(old.servers) == len(new.servers):
+    sites = [[area.servers for area in picture.plan.sites] for picture in (old, new)]
+    if sides[0] == sides[1] and sites[0] == sites[1] and len(old.servers) == len(new.servers):
         return
     before = {sign.id: (sign.x, sign.y) for sign in old.servers}
     ways = [dist(before[it.id], (it.x, it.y)) / it.radius for it in new.servers if it.id in before]

@@ -20,8 +20,9 @@ from raftviz.ui.stage.model.clients import ClientState
 from raftviz.ui.stage.model.ring import LinkFault
 from raftviz.ui.stage.model.servers import body_form
 from raftviz.ui.stage.model.sides import SideState
+from raftviz.ui.stage.model.sites import SiteFault
 from raftviz.ui.stage.model.tallies import Tally
-from raftviz.ui.stage.ring.layout_types import CROWN_RISE, SideArea, body_radius, small_font
+from raftviz.ui.stage.ring.layout_types import CROWN_RISE, SideArea, SiteArea, body_radius, small_font
 from raftviz.ui.stage.ring.link_curves import LinkCurve
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 
@@ -205,6 +206,15 @@ class SideSign:
     def servers(self) -> tuple[int, ...]:
         """The servers on the side."""
         return self.area.servers
+
+
+class SiteSign(NamedTuple):
+    """A site at its place."""
+
+    area: SiteArea
+    radius: float
+    font: float
+    fault: SiteFault
 
 
 class IdleLinksSign(NamedTuple):

@@ -94,7 +94,8 @@ def _tight_places(plan: RingLayout, server: int, *forms: TallyForm) -> list[Tall
 def _is_free(plan: RingLayout, server: int, box: Box) -> bool:
     """Return whether a tally has room in a box, and its tail crosses no label on the way to its server."""
     ends = box.at(0.5, 0.5), plan.center(server)
-    return plan.is_free(box) and not any(label.meets(*ends) for _, label in plan.server_labels)
+    labels = *[label for _, label in plan.server_labels], *plan.site_boxes
+    return plan.is_free(box) and not any(label.meets(*ends) for label in labels)
 
 
 @lru_cache(maxsize=1024)
@@ -173,7 +174,8 @@ def _on_rim(plan: RingLayout, server: int, dots: TallyForm) -> list[TallyPlace]:
         for box in _along_rim(plan, server, form):
             own = hypot(*box.distances(*center))
             gap = min((hypot(*box.distances(*plan.center(at))) for at in others), default=inf)
-            if plan.radius / 2 < own < gap - 3 and _is_outside(plan, server, box):
+            is_clear = _is_outside(plan, server, box) and not any(map(box.touches, plan.site_boxes))
+            if plan.radius / 2 < own < gap - 3 and is_clear:
                 covered = sum(map(box.touches, taken)) + max(0, plan.radius - own)
                 cost = _position_cost(plan, server, box) + (1 if is_upright else 0)
                 cost += 2 if size is small else 0

@@ -47,12 +47,21 @@ def with_sides(
     """
     places = dict(zip(order, plan.servers.values(), strict=True))
     plan = attrs.evolve(plan, servers={server: places[server] for server in plan.servers})
+    return with_tears(plan, groups, order, Box(0, top, 0, plan.footer.y - top - _INSET), clients)
+
+
+def with_tears(
+    plan: RingLayout, groups: Groups, order: Order, room: Box, clients: tuple[Point, ...] = ()
+) -> RingLayout:
+    """Return a layout whose servers stand in this order, with the areas of the sides at the height of ``room``."""
     if not groups:
         return plan
-    ground = Box(_INSET, top, plan.width - 2 * _INSET, plan.footer.y - top - _INSET)
+    ground = room._replace(x=_INSET, w=plan.width - 2 * _INSET)
     owners = tuple([group for server in order for group in groups if server in group])
     spots = tuple(map(plan.center, order))
-    return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients))
+    vacant = [Box.around(*it.spots[0], plan.reach, plan.reach) for it in plan.sites if not it.servers]
+    taken = *plan.site_boxes, *vacant
+    return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients, taken))
 
 
 @lru_cache(maxsize=64)
@@ -63,6 +72,7 @@ def _areas(
     reach: float,
     font: float,
     clients: tuple[Point, ...],
+    taken: tuple[Box, ...],
 ) -> tuple[SideArea, ...]:
     """Return an area for each run of neighbors. Only a planned side has several, and one has its words."""
     firsts = [at for at, owner in enumerate(owners) if owner != owners[at - 1]]
@@ -84,6 +94,7 @@ def _areas(
                 box
                 for box in captions
                 if not any(box.grown(4, 4).touches(other.caption) for other in areas)
+                and not any(map(box.touches, taken))
             )
             area = attrs.evolve(area, caption=next(free, area.caption))
         areas.append(area)

@@ -6,6 +6,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.secrecy.viewpoint import asked_flight, named_index
 from raftviz.raft.messages import InstallSnapshotRequest, RequestVoteRequest
+from raftviz.system.text_rules import elided
 from raftviz.ui.base.theme.cluster_symbols import BodyForm
 from raftviz.ui.stage.model.state import StageState
 
@@ -13,6 +14,9 @@ HIDDEN = "{} are hidden"
 """The template for saying that a question or an author hides something."""
 
 HIDDEN_COMMITS, HIDDEN_VOTE = HIDDEN.format("commits"), HIDDEN.format("votes")
+
+_LONGEST_SITE = 12
+"""The most characters of a site's name on a card."""
 
 
 class RowHead(msgspec.Struct, frozen=True, gc=False):
@@ -60,6 +64,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
     recording = moment.history.recording
     is_own = host.id in (moment.staging.own_server, recording and recording.own_server)
     you = "you" if is_own or moment.secrecy.hides_cluster else ""
+    site = elided(state.backdrop.network.sites.site_of(host.id), _LONGEST_SITE)
     role = shown.role if "roles" in state.details and shown.form != "blank" else ""
     return RowHead(
         shown.name,
@@ -67,7 +72,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         0 if shown.term_text == "?" else shown.term,
         shown.term_text,
         _vote_words(moment, host),
-        ", ".join(filter(None, dict.fromkeys((you, shown.label)))),
+        ", ".join(filter(None, dict.fromkeys((you, shown.label, site)))),
         host.status is CRASHED,
         host.id in state.harm.servers,
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,

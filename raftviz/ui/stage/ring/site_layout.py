@@ -1,0 +1,179 @@
+"""Calculates the layout of a ring whose servers are in sites.
+
+Each site has a *plate* with its name and its clients, in a row above or below the ring. The ring is turned so that
+each site faces its plate. Servers, tallies and the tear stay between the two rows, so they never cover a name.
+"""
+
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import chain
+from statistics import fmean
+
+import attrs
+
+from raftviz.core.sim.links.partition import Groups
+from raftviz.raft.addresses import Address
+from raftviz.ui.base.theme.geometry import Box, text_width
+from raftviz.ui.stage.model.ring_order import Order
+from raftviz.ui.stage.model.sites import SiteDistance, SiteMap, SitePlace
+from raftviz.ui.stage.ring.layout import client_boxes, empty_layout, with_ring
+from raftviz.ui.stage.ring.layout_types import RingLayout, SiteArea, line_height, small_font
+from raftviz.ui.stage.ring.round_trip_layout import round_trip_list, with_round_trips
+from raftviz.ui.stage.ring.tear import with_tears
+
+_MOST_IN_ROW = 3
+"""The most plates above the ring, and below it."""
+
+_LEAST_HEIGHT, _NARROWEST_PLATE, _WIDEST_PLATE = 15, 3, 22
+"""In text sizes: the lowest diagram that has plates, and the limits for the width of a plate."""
+
+_PADDING = 3
+"""The distance in pixels between the edge of a plate and its contents."""
+
+_INSETS, _NARROWEST_RING = (0, 1.5, 3), 14
+"""In text sizes: how much room the ring may give to the round trips on each side, and the width that it keeps."""
+
+_RATIOS = 0.65, 1.8
+
+
+@lru_cache(maxsize=32)
+def site_layout(
+    size: tuple[float, float],
+    font: float,
+    text_scale: float,
+    badge: str,
+    site_map: SiteMap,
+    groups: Groups,
+    order: Order,
+) -> RingLayout | None:
+    """Return a layout without clients, or None if the plates have no room."""
+    plan, row, _ = empty_layout(size, font, text_scale, badge)
+    sites = _clockwise(site_map.sites, order)
+    upper = _upper_count(sites)
+    most = max(upper, len(sites) - upper)
+    if plan.footer.y < _LEAST_HEIGHT * font or row.w < most * _NARROWEST_PLATE * font:
+        return None
+    room = row._replace(h=plan.footer.y - 2 * row.y)
+    listed: tuple[SiteDistance, ...] = ()
+    while True:  # The list of the round trips without a place takes room, which can displace more of them.
+        label = round_trip_list(listed, room, small_font(font), is_all=listed == site_map.round_trips)
+        rest = room._replace(h=room.h - label.box.h - _PADDING) if label else room
+        wanted = [trip for trip in site_map.round_trips if trip not in listed]
+        attempts = (
+            with_round_trips(_arranged(plan, sites, upper, rest, inset * font), wanted)
+            for inset in _INSETS
+            if not inset or room.w >= (_NARROWEST_RING + 2 * inset) * font
+        )
+        best, missing = min(attempts, key=lambda attempt: len(attempt[1]))
+        if not missing:
+            break
+        listed = tuple([trip for trip in site_map.round_trips if trip in (*listed, *missing)])
+    if label:
+        best = attrs.evolve(best, round_trips=(*best.round_trips, label))
+    return with_tears(best, groups, order, best.ground)
+
+
+def _clockwise(sites: Sequence[SitePlace], order: Order) -> list[SitePlace]:
+    """Return the sites and their servers in the order of the ring. A site without servers keeps its position."""
+    filled = [
+        site._replace(servers=tuple(sorted(site.servers, key=order.index)))
+        for site in sites
+        if site.servers
+    ]
+    by_order = iter(sorted(filled, key=lambda site: order.index(site.servers[0])))
+    return [next(by_order) if site.servers else site for site in sites]
+
+
+def _slot_count(sites: Sequence[SitePlace]) -> int:
+    """Return how many places on the ring some sites take. A site without servers takes one."""
+    return sum(max(1, len(site.servers)) for site in sites)
+
+
+def _upper_count(sites: Sequence[SitePlace]) -> int:
+    """Return how many sites are in the upper row, so that they have about half of the ring."""
+    counts = range(max(1, len(sites) - _MOST_IN_ROW), min(_MOST_IN_ROW, len(sites) - 1) + 1)
+    return min(
+        counts,
+        key=lambda count: abs(_slot_count(sites[:count]) - _slot_count(sites[count:])),
+        default=(len(sites) + 1) // 2,
+    )
+
+
+def _row_height(sites: Sequence[SitePlace], font: float, room: Box) -> float:
+    if not sites:
+        return 0
+    line = line_height(small_font(font))
+    clients = min(2 * line + 4, 0.11 * room.h) if any(site.has_clients for site in sites) else 0
+    return round(line + clients + 2 * _PADDING)
+
+
+def _arranged(
+    plan: RingLayout, sites: Sequence[SitePlace], upper: int, room: Box, inset: float
+) -> RingLayout:
+    """Return the layout with the servers and the plates in a room."""
+    font, above, below = plan.font, sites[:upper], sites[upper:]
+    top = room._replace(h=_row_height(above, font, room))
+    high = _row_height(below, font, room)
+    bottom = room._replace(y=room.y + room.h - high, h=high)
+    ground = Box(room.x, top.y + top.h, room.w, room.h - top.h - bottom.h).grown(0, -_PADDING)
+    # Crowns, tallies and the messages of clients need room between the ring and the plates.
+    gap = max(0.8 * font, min(3 * font, 0.2 * (ground.h - 16 * font)))
+    count = _slot_count(sites)
+    ring = with_ring(
+        plan,
+        tuple(range(count)),
+        ground.grown(-inset - _PADDING, -gap),
+        0.19 + 0.004 * count,
+        _RATIOS if count > 2 else (1, 1),
+        (_slot_count(above) - 1) / 2,
+    )
+    slots = iter(ring.servers.values())
+    spots = {site: [next(slots) for _ in range(_slot_count([site]))] for site in sites}
+    areas = {}
+    for row, own in ((top, above), (bottom, below[::-1])):
+        for at, site in enumerate(own):
+            cell = row._replace(x=row.x + at * row.w / len(own), w=row.w / len(own)).grown(-2, 0)
+            points = tuple([(spot.x, spot.y) for spot in spots[site]])
+            x = fmean(x for x, _ in points)
+            boxes = _plate(site, cell, x, small_font(font), is_above=row is top)
+            areas[site] = SiteArea(site.name, site.servers, points, *boxes)
+    servers = chain(*(zip(site.servers, spots[site], strict=False) for site in sites))
+    return attrs.evolve(
+        ring,
+        servers=dict(sorted(servers)),
+        sites=tuple([areas[site] for site in sites]),
+        client_row=top,
+        ground=ground,
+    )
+
+
+def _plate(
+    site: SitePlace, cell: Box, x: float, font: float, *, is_above: bool
+) -> tuple[Box, Box, Box]:
+    """Return a plate near ``x``, its title, and the room of its clients, which faces the ring."""
+    line = line_height(font)
+    wide = text_width(f"{site.name} isolated", font, bold=True) + 2 * font
+    wide = min(cell.w, max(wide, _WIDEST_PLATE * font) if site.has_clients else wide)
+    high = cell.h if site.has_clients else line + 2 * _PADDING
+    left = max(cell.x, min(x - wide / 2, cell.x + cell.w - wide))
+    plate = Box(round(left), cell.y + cell.h - high if is_above else cell.y, round(wide), high)
+    inner = plate.grown(-_PADDING, -_PADDING)
+    title = inner._replace(y=inner.y if is_above else inner.y + inner.h - line, h=line)
+    return plate, title, inner._replace(y=inner.y + line if is_above else inner.y, h=inner.h - line)
+
+
+@lru_cache(maxsize=64)
+def with_clients_at_sites(
+    plan: RingLayout, homes: tuple[tuple[Address, str], ...], shown: tuple[Address, ...]
+) -> RingLayout:
+    """Return a layout whose clients stand on their sites' plates. Only those that are ``shown`` take room."""
+    boxes: dict[Address, Box] = {}
+    for area in plan.sites:
+        own, row = [client for client, site in homes if site == area.name], area.client_row
+        boxes |= dict.fromkeys(own, row._replace(x=row.x + row.w / 2, w=0))
+        placed = [client for client in own if client in shown]
+        if len(placed) == 1:
+            boxes[placed[0]] = row
+        elif placed:
+            boxes |= client_boxes(row, placed, (), plan.font)
+    return attrs.evolve(plan, clients=boxes)
