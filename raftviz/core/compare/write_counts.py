@@ -12,6 +12,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from operator import attrgetter
 from typing import NamedTuple
+from weakref import proxy, ref
 
 import attrs
 
@@ -252,3 +253,13 @@ class BranchWrites:
             self._reader.read(branch.records(last.count if last else 0, moment.count))
             self._last = moment
         return self._reader.counts(moment.time_us, site)
+
+
+def counts_at(moment: Moment, site: str | None = None) -> WriteCounts:
+    """Return the counts up to a moment, from a reader that all views of its run share."""
+    history = moment.history
+    if history.writes is None or history.writes[0]() is not history:
+        history.writes = ref(history), BranchWrites()
+    writes: BranchWrites = history.writes[1]
+    # A reference cycle would keep a closed run in memory.
+    return writes.counts(attrs.evolve(moment, history=proxy(history)), site)

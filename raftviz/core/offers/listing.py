@@ -11,7 +11,7 @@ from functools import partial
 from raftviz.core.offers import clients, members, moves, network
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD, failing_moves, mishap_offers
 from raftviz.core.offers.offer import Offer, group_of, offer_of, possible
-from raftviz.core.offers.sites import place_offers
+from raftviz.core.offers.sites import place_offers, site_offers
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -128,7 +128,9 @@ def _server_offers(moment: Moment, server: int) -> Iterator[Offer]:
     yield server_offer(moment, acts.FinishApply, server, has_button=knows_terms)
     transfers = partial(members.transfer_offers, moment, server)
     yield group_of("transfer-to", "Transfer leadership", transfers, has_button=False)
-    yield from place_offers(moment, server)
+    if site := moment.network.sites.site_of(server):
+        yield from site_offers(moment, site)
+        yield from place_offers(moment, server)
 
 
 def _exchange_offers(moment: Moment, server: int) -> Iterator[Offer]:

@@ -1,19 +1,33 @@
-"""The offers for sites: crash, restart or isolate one, or move a server to another one."""
+"""The offers for sites: crash, restart, isolate or reconnect one, or move a server to another one."""
 
 from collections.abc import Iterator
+
+import attrs
 
 from raftviz.core.offers.offer import Offer, offer_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Moment
 
 
-def site_offers(moment: Moment, site: str) -> tuple[Offer, Offer, Offer]:
-    """Return *Crash*, *Restart* and *Isolate* for a whole site."""
-    return (
-        offer_of(moment, ("crash-site", "Crash", f"Crash {site}"), acts.CrashSite(site)),
-        offer_of(moment, ("restart-site", "Restart", f"Restart {site}"), acts.RestartSite(site)),
-        offer_of(moment, ("isolate-site", "Isolate", f"Isolate {site}"), acts.IsolateSite(site)),
-    )
+def site_offers(moment: Moment, site: str) -> tuple[Offer, Offer]:
+    """Return *Crash* or *Restart*, and *Isolate* or *Reconnect*, for a whole site."""
+    power = _site_offer(moment, "Crash", site, acts.CrashSite(site))
+    if acts.CrashSite(site).why_not(moment.state) and moment.network.sites.servers_in(site):
+        power = _site_offer(moment, "Restart", site, acts.RestartSite(site))
+    if site in moment.network.isolated:
+        return power, _reconnection(moment, site)
+    return power, _site_offer(moment, "Isolate", site, acts.IsolateSite(site))
+
+
+def _site_offer(moment: Moment, verb: str, site: str, action: acts.Action) -> Offer:
+    return offer_of(moment, (f"{verb.lower()}-site", f"{verb} {site}", f"{verb} {site}"), action)
+
+
+def _reconnection(moment: Moment, site: str) -> Offer:
+    """Return the offer to heal the network, after which only the other isolated sites are cut off again."""
+    *after, last = acts.Heal(), *map(acts.IsolateSite, sorted(moment.network.isolated - {site}))
+    offer = _site_offer(moment, "Reconnect", site, acts.Heal())
+    return attrs.evolve(offer, find_action=lambda: last, after=tuple(after))
 
 
 def place_offers(moment: Moment, server: int) -> Iterator[Offer]:

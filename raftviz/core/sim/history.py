@@ -542,6 +542,8 @@ class History:
         self.branches = [self.root]
         self.causality: tuple[Callable[[], History | None], Any] | None = None
         """A weak reference to this history, and the indexes of causes that its views share. A copy needs its own."""
+        self.writes: tuple[Callable[[], History | None], Any] | None = None
+        """The same for the counts of the clients' writes."""
         self._latest: tuple[Branch, int, _Parts] | None = None
 
     def open_branch(self, parent: Branch, count: int, time_us: int, name: str = "") -> Branch:

@@ -22,6 +22,7 @@ from raftviz.core.sim.links.routes import CUT_PLACE
 from raftviz.raft.addresses import Address
 from raftviz.raft.messages import message_name, term_of
 from raftviz.ui.base.theme.message_symbols import REQUESTS, Shape, shape_of
+from raftviz.ui.stage.model.load_figures import shown_address
 from raftviz.ui.stage.model.state import StageState, is_shown
 
 UNKNOWN_REQUEST, UNKNOWN_RESPONSE = "request", "response"
@@ -108,6 +109,9 @@ def message_state(
         is_tagged = has_terms and has_tag(state, flight, receiver)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, start, scale = (flight.source, flight.target), 0.0, 1.0
+    if min(link) < 0:
+        sites = state.backdrop.network.sites
+        link = shown_address(flight.source, sites), shown_address(flight.target, sites)
     # A cut curve ends at the barrier, which the message reaches when it is lost.
     is_cut = sent.lost_why == "cut" and state.backdrop.network.is_cut(*link)
     if is_cut and sent.lost_us is not None:
@@ -222,7 +226,7 @@ def lost_message(state: StageState, number: int, *, has_words: bool) -> LostMess
     if not (has_ends and is_shown(flight, state.details)) or _is_superseded(flight, number, moment):
         return None
     for message in shown_messages(state, [message_state(state, flight, has_words=has_words)]):
-        source, target = map(moment.naming.name, message.link)
+        source, target = map(moment.naming.name, (flight.source, flight.target))
         about = f"Lost: {message_name(flight.message)} from {source} to {target}"
         return LostMessage(message, record.time_us, about)
     return None

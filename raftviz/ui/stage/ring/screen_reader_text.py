@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 
 from raftviz.core.session.selection import Picked
-from raftviz.raft.addresses import Naming
+from raftviz.raft.addresses import LOAD_CLIENTS, Naming
 from raftviz.system.plurals import counted
 from raftviz.ui.stage.model.servers import ServerState
 from raftviz.ui.stage.ring.message_data import MessageSign
@@ -81,10 +81,8 @@ def ring_text(picture: ClusterPicture, servers: Sequence[ServerState], naming: N
         f"At {naming.name(sign.tally.server)}: {sign.tally.words}." for sign in picture.tallies
     ]
     for sign in picture.messages:
-        source, target = (
-            naming.name(sign.trajectory.look.source),
-            naming.name(sign.trajectory.look.target),
-        )
+        ends = sign.trajectory.look.source, sign.trajectory.look.target
+        source, target = ("the load" if end in LOAD_CLIENTS else naming.name(end) for end in ends)
         parts.append(", ".join(_message_lines(sign, f"Message from {source} to {target}")) + ".")
     if picture.fields:
         parts.append(f"Message fields: {', '.join(picture.fields.lines)}.")
