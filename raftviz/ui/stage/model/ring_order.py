@@ -55,7 +55,9 @@ def _ring_of_sites(sites: Sites, servers: Order, groups: Groups) -> tuple[Groups
     group_of = {server: group for group in groups for server in group}
 
     def orders_in(home: list[int]) -> list[Order]:
-        parts = [[*part] for _, part in groupby(sorted(home, key=group_of.__getitem__), group_of.get)]
+        parts = [
+            [*part] for _, part in groupby(sorted(home, key=group_of.__getitem__), group_of.get)
+        ]
         return [tuple(chain(*order)) for order in islice(permutations(parts), _MOST_IN_SITE)]
 
     usual = tuple(chain(*homes))

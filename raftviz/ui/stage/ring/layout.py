@@ -108,7 +108,9 @@ def layout(
         # The two lowest servers and their tallies leave no corner for the words of a side.
         room = room._replace(h=room.h - line_height(font))
     plan = with_ring(plan, servers, room, 0.19 + 0.004 * len(servers), _RING)
-    pills = dict.fromkeys(clients, row._replace(w=0)) | client_boxes(row, placed or clients, harmed, font)
+    pills = dict.fromkeys(clients, row._replace(w=0)) | client_boxes(
+        row, placed or clients, harmed, font
+    )
     plan = attrs.evolve(plan, clients=pills, client_row=row)
     usual = client_boxes(row, range(FEW_CLIENTS), (), font).values()
     starts = tuple([pill.at(0.5, 1) for pill in usual])
@@ -179,7 +181,12 @@ def empty_layout(
 
 
 def with_ring(
-    plan: RingLayout, servers: tuple[int, ...], room: Box, share: float, ratios: _Ratios, top: float = 0
+    plan: RingLayout,
+    servers: tuple[int, ...],
+    room: Box,
+    share: float,
+    ratios: _Ratios,
+    top: float = 0,
 ) -> RingLayout:
     """Return the layout with a ring in a room. The place ``top``, which can be between two servers, is uppermost."""
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
@@ -227,7 +234,9 @@ def client_boxes(
     return pills
 
 
-def _largest_radius(count: int, box: Box, radius: float, share: float, ratios: _Ratios, top: float) -> float:
+def _largest_radius(
+    count: int, box: Box, radius: float, share: float, ratios: _Ratios, top: float
+) -> float:
     """Return the largest radius up to ``radius`` with which a ring of servers fits in a box.
 
     The radius is at most the fraction ``share`` of the distance between two servers.

@@ -189,17 +189,13 @@ class RingLayout:
         return x + w / 2, y + h / 2
 
     def anchor(self, address: Address, across: float = 0.5) -> tuple[float, float]:
-        """Return the point at which the curves of a server or a client aim. Those of a client end beside it."""
+        """Return the point at which the curves of a server or a client aim. Those of a client end below it, or at its plate."""
         if address > 0:
             return self.center(address)
-        if self.is_below_ring(box := self.clients[address]):
-            return box.at(across, 0)[0], box.y - self.token
-        x, y = box.at(across, 1)
-        return x, y + self.token
-
-    def is_below_ring(self, client: Box) -> bool:
-        """Return whether a client stands at a site in the lower row."""
-        return bool(self.sites) and client.y > self.ring.y
+        x, y = self.clients[address].at(across, 1)
+        if not self.sites:
+            return x, y + self.token
+        return x, self.ground.grown(0, -self.token).at(0, 1 if y > self.ring.y else 0)[1]
 
     def crown_room(self, server: int) -> Box:
         """Return where the crown of a server would be. It is always kept free, so an election moves nothing."""

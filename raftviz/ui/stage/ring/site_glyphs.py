@@ -1,9 +1,11 @@
 """Draws the sites and their round trips, at the coordinates of the diagram."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 from math import dist
 
 from raftviz.ui.base.theme.cluster_symbols import dark_bar
+from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
@@ -37,8 +39,9 @@ def areas(signs: Sequence[SiteSign], labels: Sequence[RoundTripLabel], theme: Th
             line = polylines((label.ends[0], label.box.at(0.5, 0.5), label.ends[1]))
             yield Figure(line, round_stroke(_edge(theme), 2 * theme.stroke))
     for sign in signs:
-        center = sign.area.plate.at(0.5, 0.5)
-        nearest = min((dist(spot, center), spot) for spot in sign.area.spots)[1]
+        center, spots = sign.area.title.at(0.5, 0.5), sign.area.spots
+        points = (LineSegment(*p, *q).nearest(*center) for p, q in pairwise(spots[:1] + spots))
+        nearest = min((dist(point, center), point) for point in points)[1]
         yield Figure(segment(center, nearest), round_stroke(_edge(theme), 0.5 * sign.font))
     for sign in signs:
         spots, fill = sign.area.spots, _fill(sign, theme)
@@ -47,7 +50,7 @@ def areas(signs: Sequence[SiteSign], labels: Sequence[RoundTripLabel], theme: Th
                 yield Figure(polylines(spots), round_stroke(color, 2 * radius))
             else:
                 yield Figure(circle(*spots[0], radius), fill=color)
-        yield Figure(rounded(sign.area.plate, _CORNER), _plate_edge(sign, theme), fill)
+        yield Figure(rounded(sign.plate, _CORNER), _plate_edge(sign, theme), fill)
 
 
 def _plate_edge(sign: SiteSign, theme: Theme) -> Stroke:
@@ -60,7 +63,7 @@ def _plate_edge(sign: SiteSign, theme: Theme) -> Stroke:
 
 def title(sign: SiteSign, theme: Theme, typeface: Typeface) -> Drawing:
     """Write a site's name, and its fault on a dark bar if both fit."""
-    box, font, name = sign.area.title, sign.font, sign.area.name
+    box, font, name = sign.area.title.grown(-2, -3), sign.font, sign.area.name
     wide = typeface.width(name, font, bold=True) + 0.5 * font
     bar = typeface.width(sign.fault.word, font, bold=True) + 0.6 * font
     if sign.fault.word and wide + bar <= box.w:

@@ -55,8 +55,12 @@ def site_layout(
         return None
     room = row._replace(h=plan.footer.y - 2 * row.y)
     listed: tuple[SiteDistance, ...] = ()
-    while True:  # The list of the round trips without a place takes room, which can displace more of them.
-        label = round_trip_list(listed, room, small_font(font), is_all=listed == site_map.round_trips)
+    while (
+        True
+    ):  # The list of the round trips without a place takes room, which can displace more of them.
+        label = round_trip_list(
+            listed, room, small_font(font), is_all=listed == site_map.round_trips
+        )
         rest = room._replace(h=room.h - label.box.h - _PADDING) if label else room
         wanted = [trip for trip in site_map.round_trips if trip not in listed]
         attempts = (
@@ -150,16 +154,22 @@ def _arranged(
 def _plate(
     site: SitePlace, cell: Box, x: float, font: float, *, is_above: bool
 ) -> tuple[Box, Box, Box]:
-    """Return a plate near ``x``, its title, and the room of its clients, which faces the ring."""
-    line = line_height(font)
-    wide = text_width(f"{site.name} isolated", font, bold=True) + 2 * font
-    wide = min(cell.w, max(wide, _WIDEST_PLATE * font) if site.has_clients else wide)
-    high = cell.h if site.has_clients else line + 2 * _PADDING
-    left = max(cell.x, min(x - wide / 2, cell.x + cell.w - wide))
-    plate = Box(round(left), cell.y + cell.h - high if is_above else cell.y, round(wide), high)
-    inner = plate.grown(-_PADDING, -_PADDING)
-    title = inner._replace(y=inner.y if is_above else inner.y + inner.h - line, h=line)
-    return plate, title, inner._replace(y=inner.y + line if is_above else inner.y, h=inner.h - line)
+    """Return a plate near ``x``, its title, which faces the ring, and the room of its clients."""
+
+    def near(wide: float) -> Box:
+        wide = min(wide, cell.w)
+        return cell._replace(
+            x=round(max(cell.x, min(x - wide / 2, cell.x + cell.w - wide))), w=round(wide)
+        )
+
+    wide, high = (
+        text_width(f"{site.name} isolated", font, bold=True) + font,
+        line_height(font) + 2 * _PADDING,
+    )
+    title = near(wide)._replace(y=cell.y + cell.h - high if is_above else cell.y, h=high)
+    plate = near(max(wide, _WIDEST_PLATE * font)) if site.has_clients else title
+    inner, line = plate.grown(-_PADDING, -_PADDING), line_height(font)
+    return plate, title, inner._replace(y=inner.y if is_above else inner.y + line, h=inner.h - line)
 
 
 @lru_cache(maxsize=64)

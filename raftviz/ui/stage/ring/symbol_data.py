@@ -22,7 +22,13 @@ from raftviz.ui.stage.model.servers import body_form
 from raftviz.ui.stage.model.sides import SideState
 from raftviz.ui.stage.model.sites import SiteFault
 from raftviz.ui.stage.model.tallies import Tally
-from raftviz.ui.stage.ring.layout_types import CROWN_RISE, SideArea, SiteArea, body_radius, small_font
+from raftviz.ui.stage.ring.layout_types import (
+    CROWN_RISE,
+    SideArea,
+    SiteArea,
+    body_radius,
+    small_font,
+)
 from raftviz.ui.stage.ring.link_curves import LinkCurve
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 
@@ -215,6 +221,12 @@ class SiteSign(NamedTuple):
     radius: float
     font: float
     fault: SiteFault
+    has_clients: bool
+
+    @property
+    def plate(self) -> Box:
+        """The drawn part of the plate. While no client is shown, that's only the title."""
+        return self.area.plate if self.has_clients else self.area.title
 
 
 class IdleLinksSign(NamedTuple):

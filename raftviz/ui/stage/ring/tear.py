@@ -59,9 +59,13 @@ def with_tears(
     ground = room._replace(x=_INSET, w=plan.width - 2 * _INSET)
     owners = tuple([group for server in order for group in groups if server in group])
     spots = tuple(map(plan.center, order))
-    vacant = [Box.around(*it.spots[0], plan.reach, plan.reach) for it in plan.sites if not it.servers]
+    vacant = [
+        Box.around(*it.spots[0], plan.reach, plan.reach) for it in plan.sites if not it.servers
+    ]
     taken = *plan.site_boxes, *vacant
-    return attrs.evolve(plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients, taken))
+    return attrs.evolve(
+        plan, sides=_areas(owners, spots, ground, plan.reach, plan.font, clients, taken)
+    )
 
 
 @lru_cache(maxsize=64)
