@@ -21,7 +21,7 @@ from raftviz.system.measured import Measured
 from raftviz.system.plurals import counted
 from raftviz.system.progress_bar import progress_bar
 from raftviz.system.worker_pools import WorkerPoolError, create_pool
-from raftviz.tools.experiments import failover, failover_trial
+from raftviz.tools.futures import paper, paper_trial
 
 if TYPE_CHECKING:
     from raftviz.tools.experiments.sliders import Slider
@@ -39,28 +39,26 @@ _LINE = 100
 
 def _read_ranges(
     _context: click.Context, _option: click.Parameter, text: str | None
-) -> tuple[failover_trial.TimeoutRange, ...]:
+) -> tuple[paper_trial.TimeoutRange, ...]:
     """Read ranges of election timeouts in ms, such as ``150-155,12-24``.
 
     If ``text`` is None, return the ranges from Figure 16 of the Raft paper.
     """
-    return (
-        failover.RANGES if text is None else tuple(dict.fromkeys(map(_read_range, text.split(","))))
-    )
+    return paper.RANGES if text is None else tuple(dict.fromkeys(map(_read_range, text.split(","))))
 
 
-def _read_range(text: str) -> failover_trial.TimeoutRange:
+def _read_range(text: str) -> paper_trial.TimeoutRange:
     low, high = map(whole_number, range_ends(text) or ("", ""))
     if low is None or high is None:
         raise click.BadParameter(
             f"“{text}” isn't a timeout range. Write the range in ms, such as 150-300."
         )
-    if not failover_trial.SHORTEST_MS <= low <= high <= failover_trial.LONGEST_MS:
+    if not paper_trial.SHORTEST_MS <= low <= high <= paper_trial.LONGEST_MS:
         raise click.BadParameter(
             f"“{text}” isn't a valid range. Put the smaller number first, and keep both between "
-            f"{failover_trial.SHORTEST_MS} and {failover_trial.LONGEST_MS}."
+            f"{paper_trial.SHORTEST_MS} and {paper_trial.LONGEST_MS}."
         )
-    return failover_trial.TimeoutRange(low, high)
+    return paper_trial.TimeoutRange(low, high)
 
 
 @click.group(cls=SubcommandGroup)
@@ -71,8 +69,8 @@ def experiment() -> None:
 @experiment.command("failover")
 @click.option(
     "--trials",
-    type=IntRange(1, failover.MOST_TRIALS),
-    default=failover.TRIALS,
+    type=IntRange(1, paper.MOST_TRIALS),
+    default=paper.TRIALS,
     help="The number of elections to simulate for each timeout range. The Raft paper uses 1,000. "
     "When all servers have the same timeout, elections are very slow, so raftviz simulates only a "
     "tenth as many of those elections.",
@@ -96,7 +94,7 @@ def experiment() -> None:
 @exit_on(WorkerPoolError)
 def failover_command(
     trials: int,
-    ranges: tuple[failover_trial.TimeoutRange, ...],
+    ranges: tuple[paper_trial.TimeoutRange, ...],
     seed: int,
     jobs: int,
     *,
@@ -110,8 +108,8 @@ def failover_command(
 
     Press Ctrl+C to stop early and see the results so far. The exit code is then 130.
     """
-    results = {timeouts: failover.Elections(timeouts) for timeouts in ranges}
-    total = sum(failover.trials_of(timeouts, trials) for timeouts in ranges)
+    results = {timeouts: paper.Elections(timeouts) for timeouts in ranges}
+    total = sum(paper.trials_of(timeouts, trials) for timeouts in ranges)
     is_stopped = False
     try:
         with (
@@ -120,7 +118,7 @@ def failover_command(
                 total=total, unit=" elections", disable=json_wanted or None, leave=False
             ) as bar,
         ):
-            for done in failover.measure(ranges, pool, trials=trials, seed=seed):
+            for done in paper.measure(ranges, pool, trials=trials, seed=seed):
                 if done is not None:
                     results[done[0].timeouts].add(done)
                     bar.update(len(done))
@@ -137,20 +135,20 @@ def failover_command(
         sys.exit(INTERRUPTED)
 
 
-def _lines(results: Sequence[failover.Elections]) -> Iterator[str]:
+def _lines(results: Sequence[paper.Elections]) -> Iterator[str]:
     """Yield the lines of the results as a table, with one row for each range of election timeouts."""
     yield "Time without a leader after the leader crashes:"
     yield ""
     rows: list[Sequence[str]] = [
-        ("election timeout", "elections", *failover.STATISTICS, "in the paper")
+        ("election timeout", "elections", *paper.STATISTICS, "in the paper")
     ]
     for series in results:
-        published = ", ".join(number.text for number in failover.PUBLISHED.get(series.timeouts, ()))
+        published = ", ".join(number.text for number in paper.PUBLISHED.get(series.timeouts, ()))
         times = (time.words(duration_words) for time in series.statistics().values())
         rows.append((series.timeouts.title, str(len(series.trials)), *times, published))
     yield from _table(rows)
     yield ""
-    yield click.wrap_text(failover.PARAMETERS, _LINE)
+    yield click.wrap_text(paper.PARAMETERS, _LINE)
 
 
 def _table(rows: Sequence[Sequence[str]]) -> Iterator[str]:
@@ -161,22 +159,22 @@ def _table(rows: Sequence[Sequence[str]]) -> Iterator[str]:
         yield "  ".join((row[0].ljust(widths[0]), *cells[1:-1], row[-1])).rstrip()
 
 
-def _as_json(results: Iterable[failover.Elections], seed: int) -> dict[str, Any]:
+def _as_json(results: Iterable[paper.Elections], seed: int) -> dict[str, Any]:
     """Return the results as values for a JSON file. A time that the limit hides is null."""
     return {
         "seed": seed,
-        "latency_ms": [end / 1000 for end in failover_trial.LATENCY_US],
-        "disk_write_ms": [end / 1000 for end in failover_trial.DISK_US],
-        "limit_ms": failover_trial.LIMIT_US / 1000,
-        "note": failover.PARAMETERS,
+        "latency_ms": [end / 1000 for end in paper_trial.LATENCY_US],
+        "disk_write_ms": [end / 1000 for end in paper_trial.DISK_US],
+        "limit_ms": paper_trial.LIMIT_US / 1000,
+        "note": paper.PARAMETERS,
         "results": [
             {
                 "election_timeout_ms": [series.timeouts.low_ms, series.timeouts.high_ms],
-                **{f"{name}_ms": None for name in failover.STATISTICS},
+                **{f"{name}_ms": None for name in paper.STATISTICS},
                 **{f"{name}_ms": json_ms(time.exact) for name, time in series.statistics().items()},
                 "published": {
                     number.statistic: number.time_ms
-                    for number in failover.PUBLISHED.get(series.timeouts, ())
+                    for number in paper.PUBLISHED.get(series.timeouts, ())
                 },
                 "times_ms": [json_ms(trial.downtime_us) for trial in series.trials],
             }

@@ -8,8 +8,8 @@ from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
 from raftviz.cli.experiment import ONE_SEED, _lines
-from raftviz.tools.experiments.failover import PARAMETERS, Elections
-from raftviz.tools.experiments.failover_trial import FailoverTrial, TimeoutRange
+from raftviz.tools.futures.paper import PARAMETERS, Elections
+from raftviz.tools.futures.paper_trial import FailoverTrial, TimeoutRange
 from tests.tools.experiments.trace_counts import count_trace
 
 

@@ -6,6 +6,7 @@ simulates this past once, and keeps it for all later batches of the same questio
 
 import pickle
 import threading
+from collections.abc import Sequence
 from functools import lru_cache
 
 import attrs
@@ -20,8 +21,10 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
 from raftviz.core.sim.world import World, new_history
 from raftviz.tools.futures.outcome import Outcome
+from raftviz.tools.futures.paper import PaperQuestion
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
-from raftviz.tools.futures.start import FutureStart
+from raftviz.tools.futures.rows import RowStart
+from raftviz.tools.futures.start import starts_of
 
 _PACKAGES = ("core/scenario", "core/compare", "tools/futures")
 """The packages whose code determines the outcome of a future."""
@@ -47,10 +50,13 @@ class _Past:
 
 @attrs.frozen
 class Batch:
-    """A task for a worker: the futures with these ``numbers``. ``past`` is the result of ``packed_past``."""
+    """A task for a worker: some ``runs``, each as its row and its number.
+
+    ``past`` is the result of ``packed_past``, or a pickled ``PaperQuestion``.
+    """
 
     past: bytes
-    numbers: range
+    runs: Sequence[tuple[int, int]]
     code_version: str
 
 
@@ -59,9 +65,8 @@ def version_of_futures() -> str:
     return code_version(*_PACKAGES)
 
 
-def packed_past(start: FutureStart) -> bytes:
+def packed_past(moment: Moment, question: FuturesQuestion) -> bytes:
     """Return everything that a worker needs to simulate the same futures."""
-    moment = start.moment
     history, branch = moment.history, moment.branch
     steps: list[tuple[int, int, Action | None]] = [
         (line.fork, line.forked_us, None)
@@ -79,7 +84,7 @@ def packed_past(start: FutureStart) -> bytes:
         tuple(steps),
         moment.count,
         moment.time_us,
-        start.question,
+        question,
     )
     return pickle.dumps(past)
 
@@ -88,18 +93,20 @@ def run_batch(batch: Batch) -> list[Outcome] | str:
     """Return the outcomes of a batch, or why they cannot be simulated."""
     if fault := version_fault(batch.code_version, *_PACKAGES):
         return fault
-    start, lock = _replayed(batch.past)
+    starts, lock = _replayed(batch.past)
     try:
         # A worker of Dask has several threads, but the logs of the past share their memory.
         with lock:
-            return [start.outcome(number) for number in batch.numbers]
+            return [next(filter(None, starts[row].simulating(n))) for row, n in batch.runs]
     except FuturesError as error:
         return str(error)
 
 
 @lru_cache(maxsize=1)
-def _replayed(packed: bytes) -> tuple[FutureStart, threading.Lock]:
-    past: _Past = pickle.loads(packed)
+def _replayed(packed: bytes) -> tuple[Sequence[RowStart], threading.Lock]:
+    past: _Past | PaperQuestion = pickle.loads(packed)
+    if isinstance(past, PaperQuestion):
+        return past.starts(), threading.Lock()
     history = new_history(past.settings)
     history.is_bug_hunt = past.is_bug_hunt
     checker = Checker(history)
@@ -113,7 +120,7 @@ def _replayed(packed: bytes) -> tuple[FutureStart, threading.Lock]:
             perform(world, action)
     _run_to(world, past.count)
     moment = Moment(history, world.branch, past.count, past.time_us)
-    return FutureStart(moment, checker, past.question), threading.Lock()
+    return starts_of(moment, checker, past.question), threading.Lock()
 
 
 def _run_to(world: World, count: int) -> None:

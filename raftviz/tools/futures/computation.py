@@ -5,8 +5,10 @@ and starts workers only if they save time. The workers count up from the first f
 counts down from the last one. An outcome depends only on its number, so it does not matter where they meet.
 """
 
+import pickle
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 
 from raftviz.core.properties.checker import Checker
 from raftviz.core.sim.history import Moment
@@ -14,9 +16,12 @@ from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.tools.futures.batches import Batch, packed_past, run_batch, version_of_futures
 from raftviz.tools.futures.outcome import Outcome
+from raftviz.tools.futures.paper import PaperQuestion
+from raftviz.tools.futures.plan import start_of
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
-from raftviz.tools.futures.start import FutureStart
-from raftviz.tools.futures.summary import OutcomeCollector, Summary
+from raftviz.tools.futures.rows import Row, RowCollector, RowStart
+from raftviz.tools.futures.start import starts_of
+from raftviz.tools.futures.summary import Summary
 
 SLICE_S = 0.004
 """The time for which ``poll`` simulates by default. This is a quarter of a frame."""
@@ -40,32 +45,30 @@ _PAST_EVENTS = 1_000_000
 """The highest number of past events in all workers together. They need about 1 GB of memory."""
 
 
-class Futures:
-    """Simulates the futures of a moment while the caller does other work. Call ``poll`` regularly.
+class RowRuns:
+    """Simulates the runs of some rows while the caller does other work. Call ``poll`` regularly.
 
-    ``jobs`` is the highest number of worker processes, by default one for each processor core.
-    Raises FuturesError for a question that has no answer.
-
-    Workers cannot call the rules that a user has written. Then only the calling process simulates. It calls
-    these rules as the session does, so they run in their own process.
+    ``jobs`` is the highest number of worker processes, by default one for each processor core. ``pack`` returns
+    what a worker needs, and is None if workers can't repeat the ``past_events``.
     """
 
     def __init__(
         self,
-        moment: Moment,
-        checker: Checker,
-        question: FuturesQuestion,
-        *,
-        jobs: int | None = None,
+        starts: Sequence[RowStart],
+        pack: Callable[[], bytes] | None,
+        past_events: int,
+        jobs: int | None,
     ) -> None:
-        self._start = FutureStart(moment, checker, question)
-        self._collector = OutcomeCollector(self._start)
+        self._starts, self._pack, self._past_events = starts, pack, past_events
+        self._collectors = [RowCollector(start) for start in starts]
+        runs = ((row, n) for row, start in enumerate(starts) for n in range(1, start.runs + 1))
+        self._runs = sorted(runs, key=lambda run: run[1] / starts[run[0]].runs)
+        """The row and the number of each run. The rows take turns, so they fill evenly."""
         jobs = usable_cpus() if jobs is None else jobs
-        is_repeatable = moment.history.is_repeatable
-        self._jobs = min(jobs, _PAST_EVENTS // max(1, moment.count)) if is_repeatable else 0
+        self._jobs = min(jobs, _PAST_EVENTS // max(1, past_events)) if pack else 0
         self._pool: WorkerPool | None = None
         self._needs_pool = False
-        self._next_own = question.runs
+        self._next_own = self.total
         self._own = self._simulating()
         self._own_s = 0.0
         self._results: Iterator[list[Outcome] | str | None] | None = None
@@ -73,26 +76,31 @@ class Futures:
         self._began_s = time.monotonic()
 
     @property
-    def summary(self) -> Summary:
-        """The groups of the futures that have finished so far."""
-        return self._collector.summary()
+    def rows(self) -> tuple[Row, ...]:
+        """The rows, with the runs that have finished so far."""
+        return tuple(collector.row() for collector in self._collectors)
+
+    @property
+    def total(self) -> int:
+        """The number of futures in all rows."""
+        return len(self._runs)
 
     @property
     def finished(self) -> int:
         """The number of futures that have finished so far."""
-        return len(self._collector.outcomes)
+        return sum(len(collector.outcomes) for collector in self._collectors)
 
     @property
     def is_complete(self) -> bool:
         """Whether all futures have finished."""
-        return self.finished == self._start.question.runs
+        return self.finished == self.total
 
     def use_pool(self, pool: WorkerPool) -> None:
         """Use these workers instead of new processes, and close the pool at the end. Call this first."""
-        self._pool, self._needs_pool = pool, self._start.moment.history.is_repeatable
+        self._pool, self._needs_pool = pool, self._pack is not None
 
-    def poll(self, slice_s: float = SLICE_S) -> Summary | None:
-        """Return the summary if more futures have finished, otherwise None. Raises FuturesError.
+    def poll(self, slice_s: float = SLICE_S) -> tuple[Row, ...] | None:
+        """Return the rows if more futures have finished, otherwise None. Raises FuturesError.
 
         Until the workers have their first results, this method simulates for ``slice_s`` seconds itself.
         After the last future or an error, the workers stop.
@@ -106,10 +114,10 @@ class Futures:
             raise
         if self.is_complete:
             self.stop()
-        return self.summary if self.finished > before else None
+        return self.rows if self.finished > before else None
 
-    def complete(self, report: Callable[[int], object] = lambda _: None) -> Summary:
-        """Simulate all futures together with the workers, and return their summary. Raises FuturesError.
+    def finish(self, report: Callable[[int], object] = lambda _: None) -> tuple[Row, ...]:
+        """Simulate all futures together with the workers, and return the rows. Raises FuturesError.
 
         ``report`` regularly receives the number of finished futures.
         """
@@ -119,10 +127,10 @@ class Futures:
                 report(self.finished)
         finally:
             self.stop(wait=True)
-        return self.summary
+        return self.rows
 
     def stop(self, *, wait: bool = False) -> None:
-        """Stop all work. The summary remains. With ``wait``, return only after the workers have ended."""
+        """Stop all work. The rows remain. With ``wait``, return only after the workers have ended."""
         pool, self._pool, self._results = self._pool, None, None
         self._jobs, self._needs_pool, self._own = 0, False, iter(())
         if pool is not None:
@@ -148,12 +156,13 @@ class Futures:
         self._own_s += time.monotonic() - began_s
 
     def _simulating(self) -> Iterator[None]:
-        for number in range(self._next_own, 0, -1):
-            self._next_own = number
-            if number not in self._collector.outcomes:
-                for outcome in self._start.simulating(number):
+        for place in range(self._next_own, 0, -1):
+            self._next_own = place
+            row, number = self._runs[place - 1]
+            if number not in self._collectors[row].outcomes:
+                for outcome in self._starts[row].simulating(number):
                     if outcome is not None:
-                        self._collector.add(outcome)
+                        self._collectors[row].add(outcome)
                     yield
 
     # Simulate in the workers
@@ -161,18 +170,19 @@ class Futures:
     def _are_workers_useful(self) -> bool:
         elapsed_s, left = time.monotonic() - self._began_s, self._next_own - 1
         needed_s = left * elapsed_s / max(1, self.finished)
-        start_s = _START_S + self._start.moment.count * _EVENT_S
+        start_s = _START_S + self._past_events * _EVENT_S
         return self._jobs > 0 and elapsed_s >= _MEASURE_S and needed_s > start_s
 
     def _batches(self) -> Iterator[Batch]:
-        past, version = packed_past(self._start), version_of_futures()
+        assert self._pack is not None
+        past, version = self._pack(), version_of_futures()
         first = 1
         # The last batch includes the future that this process may not finish.
         while first <= self._next_own:
-            own = self._start.question.runs - self._next_own
+            own = self.total - self._next_own
             size = min(max(1, round(_BATCH_S * own / max(self._own_s, SLICE_S))), _LARGEST_BATCH)
             end = min(first + size, self._next_own + 1)
-            yield Batch(past, range(first, end), version)
+            yield Batch(past, self._runs[first - 1 : end - 1], version)
             first = end
 
     def _collect(self) -> None:
@@ -184,6 +194,46 @@ class Futures:
                 break
             self._have_workers_begun = True
             for outcome in outcomes:
-                self._collector.add(outcome)
+                self._collectors[outcome.row].add(outcome)
             if time.monotonic() > until_s:
                 break
+
+
+class Futures(RowRuns):
+    """The futures of a moment. Raises FuturesError for a question that has no answer.
+
+    Workers cannot call the rules that a user has written. Then only the calling process simulates. It calls
+    these rules as the session does, so they run in their own process.
+    """
+
+    def __init__(
+        self,
+        moment: Moment,
+        checker: Checker,
+        question: FuturesQuestion,
+        *,
+        jobs: int | None = None,
+    ) -> None:
+        self.question = question
+        start = start_of(moment, question)
+        pack = partial(packed_past, start, question) if start.history.is_repeatable else None
+        super().__init__(starts_of(start, checker, question), pack, start.count, jobs)
+
+    @property
+    def summary(self) -> Summary:
+        """The groups of the futures that have finished so far, in the first row."""
+        summary = self._collectors[0].row().summary
+        assert summary is not None
+        return summary
+
+    def complete(self, report: Callable[[int], object] = lambda _: None) -> Summary:
+        """Call ``finish``, and return the ``summary``."""
+        self.finish(report)
+        return self.summary
+
+
+class PaperRuns(RowRuns):
+    """The trials of the paper's Figure 16."""
+
+    def __init__(self, question: PaperQuestion, *, jobs: int | None = None) -> None:
+        super().__init__(question.starts(), partial(pickle.dumps, question), 0, jobs)

@@ -5,6 +5,7 @@ import attrs
 from raftviz.core.sim.actions.types import Action, Reseed, Whiteboard
 from raftviz.core.sim.history import History, Moment
 from raftviz.core.sim.units import US_PER_S
+from raftviz.tools.futures.failure import UserFailure
 
 RUNS = 100
 DURATION_US = 2 * US_PER_S
@@ -52,6 +53,10 @@ class FuturesQuestion:
     - ``condition``: a condition of the scenario language, or "".
     - ``until_leader``: whether a future ends as soon as it has a new leader.
     - ``seed``: questions with different seeds get different futures.
+    - ``failure``: what each future repeats, or None. ``duration_us`` then begins with its last step.
+    - ``varied`` and ``values``: the key of a setting and its values as typed, or "" if only luck varies.
+      Each value is a row of ``runs`` futures.
+    - ``load`` and ``deadline_us``: the writes per second that measure stalls, or 0, and their deadline.
     """
 
     runs: int = RUNS
@@ -61,6 +66,11 @@ class FuturesQuestion:
     followed: FollowedEntry | FollowedCommand | None = None
     until_leader: bool = False
     seed: int = 0
+    failure: UserFailure | None = None
+    varied: str = ""
+    values: str = ""
+    load: int = 0
+    deadline_us: int = 0
 
     def check(self) -> None:
         """Raise FuturesError if a value is outside its limits."""

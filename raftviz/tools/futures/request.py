@@ -1,10 +1,67 @@
-"""Start the futures that a command or a Python program asks for."""
+"""Start the futures that the window, a command or a Python program asks for."""
+
+import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.units import instant_text
+from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.tools.futures.computation import Futures
-from raftviz.tools.futures.question import FuturesError, FuturesQuestion, why_no_futures
+from raftviz.tools.futures.failure import failure_before
+from raftviz.tools.futures.plan import plans_of, start_of
+from raftviz.tools.futures.question import (
+    MAX_DURATION_US,
+    FuturesError,
+    FuturesQuestion,
+    why_no_futures,
+)
+from raftviz.tools.futures.variation import varied_setting
+
+OUTCOME_RUNS = 30
+"""The default number of runs in a row."""
+
+LOAD, DEADLINE_US = 20, US_PER_S
+"""The writes per second and their deadline, for a cluster that has no load."""
+
+_SHORTEST_WATCH_S = 5
+_TIMEOUTS_PER_WATCH = 6
+"""The watched time has room for a few split votes before its last quarter."""
+
+
+def outcomes_question(
+    moment: Moment,
+    varied: str = "",
+    values: str = "",
+    *,
+    runs: int = OUTCOME_RUNS,
+    duration_us: int | None = None,
+) -> FuturesQuestion:
+    """Ask how writes fare in the failure before this moment, with each of the typed values of a setting.
+
+    Without ``values``, it takes the suggested ones. Without ``duration_us``, it watches long enough for the
+    longest timeout. Raises FuturesError.
+    """
+    if obstacle := why_no_futures(moment.history):
+        raise FuturesError(obstacle)
+    if varied:
+        setting = varied_setting(moment, varied)
+        varied, values = setting.key, values.strip() or setting.suggested
+    question = FuturesQuestion(
+        runs,
+        failure=failure_before(moment),
+        varied=varied,
+        values=values,
+        load=LOAD,
+        deadline_us=DEADLINE_US,
+    )
+    plans = plans_of(start_of(moment, question), question)
+    if duration_us is None:
+        timeout_us = max(
+            max(plan.settings.election_timeout_us[1], plan.settings.client_timeout_us)
+            for plan in plans
+        )
+        seconds = max(_SHORTEST_WATCH_S, -(-_TIMEOUTS_PER_WATCH * timeout_us // US_PER_S))
+        duration_us = min(seconds * US_PER_S, MAX_DURATION_US)
+    return attrs.evolve(question, duration_us=duration_us)
 
 
 def futures_of(

@@ -8,7 +8,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
 from raftviz.tools.futures.question import FuturesQuestion
-from raftviz.tools.futures.start import FutureStart
+from raftviz.tools.futures.start import starts_of
 from raftviz.ui.panels.cluster_settings.effects import Effects
 
 BLOCKED = [
@@ -29,7 +29,7 @@ def after(actions: str) -> Session:
 @pytest.mark.parametrize("actions", BLOCKED)
 def test_a_future_has_no_leader(actions):
     session, question = after(actions), FuturesQuestion(duration_us=ms(500))
-    outcome = FutureStart(session.moment, session.checker, question).outcome(1)
+    outcome = starts_of(session.moment, session.checker, question)[0].outcome(1)
     assert outcome.without_leader_us == ms(500)
 
 

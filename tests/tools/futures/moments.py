@@ -4,7 +4,7 @@ from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.question import FuturesQuestion
-from raftviz.tools.futures.start import FutureStart
+from raftviz.tools.futures.start import starts_of
 
 CRASH = "cluster 5 seed=3\nuntil leader\nrun 200ms\ncrash leader\n"
 
@@ -43,7 +43,7 @@ def session_at_end(text):
 
 
 def start_of(session, **question):
-    return FutureStart(session.moment, session.checker, FuturesQuestion(**question))
+    return starts_of(session.moment, session.checker, FuturesQuestion(**question))[0]
 
 
 def summary_of(text, runs=20, **question):

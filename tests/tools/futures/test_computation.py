@@ -19,6 +19,10 @@ ODD = "cluster 3\ndisk 90ms for S2\nclock 150% for S3\nrun 1s\nreseed 4 fresh-ti
 SHORT = {"duration_us": 400_000, "fresh_timers": True}
 
 
+def past_of(start):
+    return packed_past(start.moment, start.question)
+
+
 def futures_of(session, runs, **options):
     return Futures(session.moment, session.checker, FuturesQuestion(runs, **SHORT), **options)
 
@@ -27,13 +31,13 @@ def futures_of(session, runs, **options):
 def test_a_worker_simulates_the_same_futures(text):
     question = {**SHORT, "condition": "term > 2", "followed": FollowedCommand("x=1")}
     start = start_of(session_at_end(text), **question)
-    outcomes = run_batch(Batch(packed_past(start), range(1, 4), version_of_futures()))
+    outcomes = run_batch(Batch(past_of(start), [(0, 1), (0, 2), (0, 3)], version_of_futures()))
     assert pickle.loads(pickle.dumps(outcomes)) == [start.outcome(n) for n in range(1, 4)]
 
 
 def test_the_task_of_a_worker_does_not_grow_with_the_commands_of_the_past():
     short, long = (
-        len(packed_past(start_of(session_at_end(f"cluster 1 requests=30ms\nrun {seconds}s"))))
+        len(past_of(start_of(session_at_end(f"cluster 1 requests=30ms\nrun {seconds}s"))))
         for seconds in (1, 3)
     )
     assert long < short + 10
@@ -64,8 +68,8 @@ def slow_computer(monkeypatch):
 def test_the_shortest_slice_interrupts_a_future_and_results_grow():
     futures, seen = futures_of(session_at_end(CRASH), 3, jobs=0), []
     while not futures.is_complete:
-        summary = futures.poll(slice_s=1)
-        seen.append(summary and summary.runs)
+        rows = futures.poll(slice_s=1)
+        seen.append(rows and len(rows[0].outcomes))
     assert seen[0] is None
     assert list(filter(None, seen)) == [1, 2, 3]
 
@@ -74,10 +78,10 @@ def test_the_shortest_slice_interrupts_a_future_and_results_grow():
 @pytest.mark.usefixtures("slow_computer")
 def test_stopped_futures_keep_their_results():
     futures = futures_of(session_at_end(CRASH), 50, jobs=0)
-    while (summary := futures.poll(slice_s=1)) is None:
+    while (rows := futures.poll(slice_s=1)) is None:
         pass
     futures.stop()
-    assert (futures.poll(), futures.summary) == (None, summary)
+    assert (futures.poll(), futures.rows) == (None, rows)
 
 
 def test_workers_get_no_futures_of_a_cluster_with_the_rules_of_a_user():

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QScrollArea, QScrollBar, QWidget
 
 from raftviz.core.session.selection import PickedServer
 from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.experiments.failover import GRAPHS, measure
+from raftviz.tools.futures.paper import GRAPHS, measure
 from raftviz.ui.base.session.arrangement import PAGES, Place
 from raftviz.ui.shell.panel_table import PANELS
 from tests.ui.user import Person

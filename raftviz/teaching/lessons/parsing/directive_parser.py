@@ -66,7 +66,7 @@ from raftviz.teaching.lessons.parsing.rules_and_parts import read_part, read_rul
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import RULE_NAMES
-from raftviz.tools.experiments.failover import GRAPHS
+from raftviz.tools.futures.paper import GRAPHS
 
 _LEADS = re.compile(r"leader s(\d{1,2}) in term (\d{1,4})")
 _TASK = "a sentence that tells the student what to do"

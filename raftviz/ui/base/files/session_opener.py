@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening
     from raftviz.raft.cluster import Options
-    from raftviz.tools.experiments.failover_trial import FailoverTrial
+    from raftviz.tools.futures.paper_trial import FailoverTrial
     from raftviz.tools.search.results import SearchFinding
 
 # Imports inside functions make the window open faster.
@@ -318,7 +318,7 @@ class SessionOpener(QObject):
 
         If this would close a lesson, ask the user first.
         """
-        from raftviz.tools.experiments.failover_trial import session_text
+        from raftviz.tools.futures.paper_trial import session_text
 
         show_plot = partial(self._context.show_panel, PanelId.ELECTION_TIMEOUTS)
         self.leave_lesson_to(

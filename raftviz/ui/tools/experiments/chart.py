@@ -5,8 +5,8 @@ from math import ceil
 import pyqtgraph as pg
 from PySide6.QtCore import QPointF, QSize
 
-from raftviz.tools.experiments.failover import GRAPHS, Elections, Graph
-from raftviz.tools.experiments.failover_trial import FailoverTrial
+from raftviz.tools.futures.paper import GRAPHS, Elections, Graph
+from raftviz.tools.futures.paper_trial import FailoverTrial
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.run_chart import RunChart
 from raftviz.ui.tools.experiments import model

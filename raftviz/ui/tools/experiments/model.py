@@ -11,8 +11,8 @@ import numpy as np
 
 from raftviz.core.session.int_columns import Floats
 from raftviz.core.sim.units import ms_text
-from raftviz.tools.experiments.failover import PUBLISHED, Elections, Graph
-from raftviz.tools.experiments.failover_trial import (
+from raftviz.tools.futures.paper import PUBLISHED, Elections, Graph
+from raftviz.tools.futures.paper_trial import (
     LIMIT_US,
     FailoverTrial,
     TimeoutRange,

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import (
 
 from raftviz.core.session.session import Session
 from raftviz.system.plurals import counted
-from raftviz.tools.experiments import failover
-from raftviz.tools.experiments.failover_trial import FailoverTrial
+from raftviz.tools.futures import paper as failover
+from raftviz.tools.futures.paper_trial import FailoverTrial
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme

@@ -9,7 +9,7 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.experiments.failover import Measurement
+from raftviz.tools.futures.paper import Measurement
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.tools.experiments.panel import FailoverView

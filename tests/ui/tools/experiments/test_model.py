@@ -2,8 +2,8 @@
 
 import pytest
 
-from raftviz.tools.experiments.failover import GRAPHS, Elections
-from raftviz.tools.experiments.failover_trial import FailoverTrial, TimeoutRange
+from raftviz.tools.futures.paper import GRAPHS, Elections
+from raftviz.tools.futures.paper_trial import FailoverTrial, TimeoutRange
 from raftviz.ui.tools.experiments.model import (
     cell_text,
     curve_of,

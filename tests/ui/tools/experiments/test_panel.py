@@ -11,8 +11,8 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.experiments.failover import GRAPHS, Measurement, measure
-from raftviz.tools.experiments.failover_trial import FailoverTrial
+from raftviz.tools.futures.paper import GRAPHS, Measurement, measure
+from raftviz.tools.futures.paper_trial import FailoverTrial
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.background_job import BackgroundJob
 from raftviz.ui.tools.experiments.panel import FailoverView

@@ -28,6 +28,7 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader, Persistent
 from raftviz.system.measured import Measured
+from raftviz.tools.futures.outcome import Outcome, RunStall
 
 LATENCY_US = (800, 2_200)
 """The shortest and the longest time that a message needs to arrive, in µs.
@@ -114,6 +115,52 @@ class FailoverTrial:
     def downtime_text(self) -> str:
         """The downtime as a text, such as “287 ms” or “more than 10,000 ms”."""
         return self.downtime.words(duration_words)
+
+
+@attrs.frozen
+class PaperStart:
+    """Simulates the trials of one row as outcomes, whose stall is the time without a leader."""
+
+    timeouts: TimeoutRange
+    row: int
+    runs: int
+    first_seed: int
+    notes: tuple[str, ...]
+
+    obstacle = ""
+    is_separate = True
+
+    @property
+    def label(self) -> str:
+        """The range of election timeouts."""
+        return self.timeouts.title
+
+    def trial(self, number: int) -> FailoverTrial:
+        """Simulate the trial with this number."""
+        return run_trial(self.timeouts, self.first_seed + number - 1)
+
+    def simulating(self, number: int) -> Iterator[Outcome]:
+        """Yield the outcome of the trial with this number."""
+        trial = self.trial(number)
+        downtime_us, is_cut_off = round(trial.downtime.number), trial.downtime_us is None
+        end_us = trial.crash_us + downtime_us
+        yield Outcome(
+            number,
+            leader=None,
+            terms=0,
+            without_leader_us=downtime_us,
+            loses_leader=True,
+            fate=None,
+            violations=(),
+            condition_ever=False,
+            condition_at_end=False,
+            events=0,
+            end_us=end_us,
+            is_unfinished=is_cut_off,
+            row=self.row,
+            stall=RunStall(trial.crash_us, end_us, is_cut_off),
+            has_recovered=not is_cut_off,
+        )
 
 
 def trial_settings(timeouts: TimeoutRange, seed: int) -> Settings:

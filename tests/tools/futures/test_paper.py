@@ -9,7 +9,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.files.session_file import SessionLoader
 from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.experiments.failover import (
+from raftviz.tools.futures.paper import (
     MOST_TRIALS,
     RANGES,
     Elections,
@@ -17,7 +17,7 @@ from raftviz.tools.experiments.failover import (
     measure,
     trials_of,
 )
-from raftviz.tools.experiments.failover_trial import (
+from raftviz.tools.futures.paper_trial import (
     LIMIT_US,
     FailoverTrial,
     TimeoutRange,

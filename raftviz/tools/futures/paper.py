@@ -11,10 +11,11 @@ import attrs
 from raftviz.system.measured import Measured, mean, percentile
 from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
-from raftviz.tools.experiments.failover_trial import (
+from raftviz.tools.futures.paper_trial import (
     DISK_US,
     LATENCY_US,
     FailoverTrial,
+    PaperStart,
     TimeoutRange,
     run_trial,
 )
@@ -106,6 +107,34 @@ PARAMETERS = (
     "a round trip plus a disk write took about 15 ms."
 )
 """A note about the simulated delays. The window and the terminal show it below the results."""
+
+
+@attrs.frozen
+class PaperQuestion:
+    """The experiment of Figure 16 with these ranges of election timeouts, and ``trials`` for each."""
+
+    ranges: tuple[TimeoutRange, ...] = RANGES
+    trials: int = TRIALS
+    seed: int = 1
+
+    def starts(self) -> list[PaperStart]:
+        """Return what simulates each row."""
+        first_seed = self.seed * MOST_TRIALS
+        return [
+            PaperStart(
+                timeouts, row, trials_of(timeouts, self.trials), first_seed, _notes(timeouts)
+            )
+            for row, timeouts in enumerate(self.ranges)
+        ]
+
+
+def published_text(timeouts: TimeoutRange) -> str:
+    """Return the paper's results for a range, such as “median 287 ms”, or ""."""
+    return ", ".join(number.text for number in PUBLISHED.get(timeouts, ()))
+
+
+def _notes(timeouts: TimeoutRange) -> tuple[str, ...]:
+    return (f"In the paper: {published_text(timeouts)}.",) if timeouts in PUBLISHED else ()
 
 
 class Elections:

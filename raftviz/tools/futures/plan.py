@@ -1,0 +1,190 @@
+"""Plan the runs of a row: where they start, and which actions happen when.
+
+A run continues from the moment before the failure, which keeps the leader and saves an election. If no action
+can set a value, the runs start with a new cluster instead, and that elects the same leader.
+"""
+
+from collections.abc import Iterator, Mapping
+
+import attrs
+
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
+from raftviz.core.sim.server_settings import timing_warning
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import US_PER_S, ms_words
+from raftviz.tools.futures.failure import FailureStep, is_healthy
+from raftviz.tools.futures.question import FuturesQuestion
+from raftviz.tools.futures.variation import TIMEOUT, Variation, present_settings, variations
+
+THIS_CLUSTER = "this cluster"
+
+NOT_HEALTHY = (
+    "This value needs a new cluster, which can't repeat the earlier faults and changes of this one."
+)
+NO_SUCH_SERVERS = "This cluster doesn't have the servers that failed."
+NO_ENTRY = "This value needs a new cluster, which doesn't have the entry you're following."
+
+TimedActions = tuple[tuple[int, acts.Action], ...]
+"""Actions, each with its time in µs after the start of a run."""
+
+
+@attrs.frozen
+class RowPlan:
+    """What all runs of a row have in common.
+
+    - ``new_cluster``: the settings of the cluster with which a run starts, or None if it continues the moment.
+    - ``changes``: the actions that prepare the cluster.
+    - ``lead_in_us``: the shortest and the longest time until the first of the ``steps``, when watching begins.
+    - ``leader``: the server that should lead then, or 0.
+    - ``obstacle``: why the row can't have runs, or "".
+    """
+
+    label: str
+    settings: Settings
+    new_cluster: Settings | None = None
+    changes: TimedActions = ()
+    lead_in_us: tuple[int, int] = (0, 0)
+    steps: tuple[FailureStep, ...] = ()
+    leader: int = 0
+    notes: tuple[str, ...] = ()
+    obstacle: str = ""
+
+    def lead_in_of(self, reseed: int) -> int:
+        """Return a run's time until the failure. It varies, so the failure meets the timers at every phase."""
+        return KeyedRandom(reseed).between(*self.lead_in_us, Purpose.FAULTS, 0, 0, 0)
+
+
+def start_of(moment: Moment, question: FuturesQuestion) -> Moment:
+    """Return the moment from which the runs continue: the one before the failure, if there is one."""
+    failure = question.failure
+    if failure is None:
+        return moment
+    return Moment(moment.history, moment.branch, failure.count, failure.time_us)
+
+
+def plans_of(start: Moment, question: FuturesQuestion) -> tuple[RowPlan, ...]:
+    """Return a plan for each row. Raises FuturesError for a value that can't be read."""
+    present = present_settings(start)
+    if not question.varied:
+        return (_continuing(start, question, Variation(THIS_CLUSTER, present)),)
+    values = variations(start, question.varied, question.values)
+    # Rows are only comparable if they all start in the same way.
+    is_new = any(value.leader or _changes(present, value.settings) is None for value in values)
+    plan = _starting_anew if is_new else _continuing
+    return tuple(_with_notes(plan(start, question, value), question) for value in values)
+
+
+def _changes(old: Settings, new: Settings) -> list[acts.Action] | None:
+    """Return the actions that give a running cluster the new settings, or None if there are none."""
+    setters: Mapping[str, acts.Action] = {
+        "election_timeout_us": acts.SetElectionTimeout(new.election_timeout_us),
+        "heartbeat_us": acts.SetHeartbeat(new.heartbeat_us),
+        "disk_us": acts.SetDisk(new.disk_us),
+        "latency_us": acts.SetLatency(new.latency_us),
+        "loss": acts.SetLoss(new.loss),
+        "duplicate": acts.SetDuplication(new.duplicate),
+        "reorder": acts.SetReorder(new.reorder),
+        **{key: acts.SetOption(key, getattr(new.options, key)) for key in acts.CHANGEABLE},
+    }
+    changed = [*_changed_fields(old, new), *_changed_fields(old.options, new.options)]
+    fields = [field for field in changed if field != "options"]
+    return [setters[field] for field in fields] if setters.keys() >= {*fields} else None
+
+
+def _changed_fields(old: attrs.AttrsInstance, new: attrs.AttrsInstance) -> Iterator[str]:
+    names = (field.name for field in attrs.fields(type(old)))
+    return (name for name in names if getattr(old, name) != getattr(new, name))
+
+
+def _continuing(start: Moment, question: FuturesQuestion, value: Variation) -> RowPlan:
+    present, leader = present_settings(start), _leader_at(start)
+    changes = _changes(present, value.settings) or []
+    if leader and value.settings.heartbeat_us != present.heartbeat_us:
+        changes.append(acts.Timeout(leader))  # its running timer still has the old interval
+    plan = RowPlan(value.label, value.settings, changes=tuple((0, act) for act in changes))
+    if question.failure is None:
+        return plan
+    # Without a leader, the failure interrupts an election, and a lead-in would let that finish.
+    lead_in_us = _lead_in_us(value.settings, 0) if leader else (0, 0)
+    return attrs.evolve(plan, lead_in_us=lead_in_us, steps=question.failure.steps, leader=leader)
+
+
+def _starting_anew(start: Moment, question: FuturesQuestion, value: Variation) -> RowPlan:
+    settings, old_leader = attrs.evolve(value.settings, start={}), _leader_at(start)
+    plan = RowPlan(value.label, settings)
+    if not _is_like_new(start):
+        return attrs.evolve(plan, obstacle=NOT_HEALTHY)
+    if question.followed:
+        return attrs.evolve(plan, obstacle=NO_ENTRY)
+    steps = question.failure.steps if question.failure else ()
+    named = [server for step in steps for server in step.act.targets if isinstance(server, int)]
+    servers = _counterparts(start, settings, [old_leader, *named] if old_leader else named)
+    if servers is None:
+        return attrs.evolve(plan, obstacle=NO_SUCH_SERVERS)
+    moved = tuple(
+        FailureStep(step.after_us, step.act.with_targets(lambda it: servers.get(it, it)))
+        for step in steps
+    )
+    leader = value.leader or servers.get(old_leader, 1)
+    # The first election only puts the leader in its place, so no timeout may disturb it.
+    elected_us = 2 * _round_trip_us(settings)
+    patient_us = max(2 * elected_us, settings.election_timeout_us[1])
+    return attrs.evolve(
+        plan,
+        new_cluster=attrs.evolve(settings, election_timeout_us=(patient_us, 2 * patient_us)),
+        changes=(
+            (0, acts.Timeout(leader)),
+            (elected_us, acts.SetElectionTimeout(settings.election_timeout_us)),
+        ),
+        lead_in_us=_lead_in_us(settings, elected_us),
+        steps=moved,
+        leader=leader,
+    )
+
+
+def _is_like_new(start: Moment) -> bool:
+    """Return whether settings alone describe the cluster, apart from its logs."""
+    state, network = start.state, start.network
+    members = {host.server.log.configuration for host in state.hosts.values()} - {None}
+    is_uneven = network.overrides or network.server_variants or network.links
+    is_usual = members <= {start.grown_settings.configuration} and not is_uneven
+    return is_usual and is_healthy(state) and not start.history.needs_own_rules
+
+
+def _counterparts(
+    start: Moment, settings: Settings, servers: list[int]
+) -> dict[acts.Target, int] | None:
+    """Return who stands for each of these servers in a new cluster, or None if it has too few."""
+    if settings.servers == len(start.servers):
+        return {server: server for server in servers}
+    distinct = list(dict.fromkeys(servers))
+    if len(distinct) > settings.servers:
+        return None
+    return {server: number for number, server in enumerate(distinct, 1)}
+
+
+def _leader_at(start: Moment) -> int:
+    leader = leader_of(start.state.hosts)
+    return leader.id if leader else 0
+
+
+def _round_trip_us(settings: Settings) -> int:
+    """Return the longest time for a request, its disk writes and its response."""
+    return 2 * settings.latency_us[1] + 2 * settings.disk_us[1]
+
+
+def _lead_in_us(settings: Settings, ready_us: int) -> tuple[int, int]:
+    """Give the new settings time to reach all servers, and the first writes time to succeed."""
+    shortest_us = ready_us + 3 * _round_trip_us(settings)
+    return shortest_us, shortest_us + max(settings.heartbeat_us, US_PER_S // 20)
+
+
+def _with_notes(plan: RowPlan, question: FuturesQuestion) -> RowPlan:
+    settings = plan.settings
+    notes = [timing_warning(settings, settings.network)]
+    if question.varied == TIMEOUT:
+        notes.insert(0, f"The heartbeat interval is {ms_words(settings.heartbeat_us)}.")
+    return attrs.evolve(plan, notes=tuple(filter(None, notes)))
