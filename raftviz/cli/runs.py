@@ -14,6 +14,8 @@ from raftviz.cli.exit_codes import FAILED
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.option_types import force_option, pattern_option
 from raftviz.cli.run_source import RunSource, step_option
+from raftviz.core.compare.write_counts import BranchWrites
+from raftviz.core.compare.write_words import writes_as_json, writes_summary
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.scenario.report import ScenarioResult, as_json, summary
@@ -90,10 +92,14 @@ def run(
             events.writelines(f"{line}\n".encode() for line in lines)
         with output.writing(out) as path:
             write_atomically(path, ByteMark.EVENT_LIST.add_to(events.getvalue()))
+    counts = BranchWrites().counts(outcome.end)
+    has_given_up = any(map(checker.has_given_up, outcome.history.branches))
     if json_wanted:
-        output.print_json(as_json(outcome, checker.violations))
+        clients = {"writes": writes_as_json(counts), "check_gave_up": has_given_up}
+        output.print_json(as_json(outcome, checker.violations) | clients)
     else:
-        for line in summary(outcome, checker.violations):
+        writes = writes_summary(counts, outcome.end)
+        for line in summary(outcome, checker.violations, writes, has_given_up=has_given_up):
             click.echo(without_control_characters(line))
     if checker.violations or outcome.failures:
         sys.exit(FAILED)

@@ -226,6 +226,11 @@ def passenger_of(text: str) -> str:
     return ""
 
 
+def numbered_booking(number: int) -> str:
+    """Return a booking with a number instead of a passenger's name, such as ``book #12``."""
+    return f"book #{number}"
+
+
 @lru_cache(maxsize=256)
 def named_command(text: str) -> str:
     """Write a command as the object of a sentence: ``the command “x=1”``, or ``Kim's booking``."""
@@ -240,7 +245,7 @@ def command_words(text: str) -> str:
     text = for_display(text)
     match text.split():
         case ["book", passenger]:
-            return f"{passenger}'s booking"
+            return f"booking {passenger}" if passenger[0] == "#" else f"{passenger}'s booking"
         case ["lock" | "unlock" as verb, who]:
             return f"{verb} {'for' if verb == 'lock' else 'by'} {who}"
         case ["del", key]:

@@ -3,6 +3,7 @@
 import attrs
 
 from raftviz.core.compare.leaderless_time import LeaderlessTime
+from raftviz.core.compare.write_counts import WriteReader
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
@@ -43,6 +44,7 @@ class BranchResults:
     def __init__(self, history: History, branch: Branch) -> None:
         self.branch = branch
         self.leaderless = LeaderlessTime(history, branch)
+        self.writes = WriteReader(history.settings, history.start)
         self.wins: dict[tuple[int, int], Majority] = {}
         """The keys are the winner and its term."""
         self.commits: dict[Entry, Majority] = {}
@@ -57,12 +59,13 @@ class BranchResults:
 
     def read(self, count: int) -> None:
         """Collect the results of the branch's first ``count`` events. Events that were read before are skipped."""
+        self.writes.read(self.branch.records(self._read, count))
         for number, record in enumerate(self.branch.records(self._read, count), self._read):
             before, after = record.before, record.after
             if isinstance(before, Host) and isinstance(after, Host):
                 self._note_server(number, record, before.server, after.server)
                 self._note_role(number, before, after)
-            elif isinstance(before, Client) and isinstance(after, Client):
+            elif isinstance(before, Client) and isinstance(after, Client) and not after.load:
                 operation = before.operation
                 if operation and after.answered > before.answered:
                     command, now_us = operation.command.text, record.time_us

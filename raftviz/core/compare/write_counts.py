@@ -9,7 +9,7 @@ A *stall* lasts from when a client starts waiting, or from a success that leaves
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 from weakref import proxy, ref
@@ -17,11 +17,11 @@ from weakref import proxy, ref
 import attrs
 
 from raftviz.core.sim.clients.client import Client, Operation
-from raftviz.core.sim.clients.load_pool import site_of
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record, State
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command
 from raftviz.raft.messages import ClientRequest
@@ -56,6 +56,8 @@ class WriteCounts:
     """The longest stall."""
     stalled_since_us: int | None = None
     """When the stall began that hasn't ended yet, if there is one. It needn't be the longest."""
+    has_load: bool = False
+    """Whether any of the writes belongs to a load."""
 
     @property
     def ended(self) -> int:
@@ -86,6 +88,8 @@ class _Tally:
         self.unknown_us: list[int] = []
         self.latencies_us: list[int] = []
         self.waiting = 0
+        self.load_us = NEVER
+        """When the first write of a load began."""
         self._stalls: list[Stall] = []
         self._longest: list[Stall] = []
         """For each of the ``_stalls``, the longest one so far."""
@@ -137,7 +141,10 @@ class _Tally:
             longest = max(longest, Stall(since_us, time_us, is_cut_off=True), key=_length_us)
         still_open = began - succeeded - failed - unknown
         latencies_us = tuple(self.latencies_us[:succeeded])
-        return WriteCounts(succeeded, failed, unknown, still_open, latencies_us, longest, since_us)
+        has_load = self.load_us <= time_us
+        return WriteCounts(
+            succeeded, failed, unknown, still_open, latencies_us, longest, since_us, has_load
+        )
 
 
 def _length_us(stall: Stall) -> int:
@@ -163,6 +170,15 @@ class WriteReader:
     def counts(self, time_us: int, site: str | None = None) -> WriteCounts:
         """Return the counts of all clients, or those of one site. All events up to this time must be read."""
         return (self._all if site is None else self._sites[site]).counts(time_us)
+
+    @property
+    def has_load(self) -> bool:
+        """Whether a load has sent a write in the events read so far."""
+        return self._all.load_us < NEVER
+
+    def ending_times(self) -> tuple[Sequence[int], Sequence[int], Sequence[int]]:
+        """Return when the writes succeeded, when they failed, and when they got an unknown result."""
+        return self._all.succeeded_us, self._all.failed_us, self._all.unknown_us
 
     def read(self, records: Iterable[Record]) -> None:
         """Note the next events."""
@@ -207,11 +223,13 @@ class WriteReader:
 
     def _begin(self, client: Client, operation: Operation, now_us: int, *, is_new: bool) -> None:
         is_write = not self._is_read(client.waiting or operation.command.text)
-        site = site_of(self._network, client.id)
+        site = self._network.sites.site_of(client.id)
         request = _Request(now_us, site, is_write, is_write and is_new, operation.command)
         self._open[client.id] = request
-        self._all.begin(request, now_us)
-        self._sites[site].begin(request, now_us)
+        for tally in (self._all, self._sites[site]):
+            tally.begin(request, now_us)
+            if client.load:
+                tally.load_us = min(tally.load_us, now_us)
 
     def _end(self, request: _Request, before: Client, after: Client, now_us: int) -> None:
         del self._open[after.id]

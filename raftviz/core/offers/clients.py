@@ -12,6 +12,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.clients.client import generate_command
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.members import members_at
+from raftviz.raft.addresses import LOAD_CLIENTS
 from raftviz.raft.server import Leader, Server
 
 NO_RUNNING_SERVER = "no servers are running"
@@ -117,6 +118,8 @@ def _request(
 
 def client_offers(moment: Moment, client: int) -> Iterator[Offer]:
     """Yield what the client with this address can do."""
+    if client in LOAD_CLIENTS:
+        return
     yield ask_again_offer(moment, client)
     known = moment.state.clients.get(client)
     # “Send now” would let a waiting client search for the leader from then on.

@@ -144,7 +144,7 @@ def received_moves(moment: Moment, server: int) -> Iterator[Offer]:
             yield copy_offer(moment, sender, server)
             yield from _partial_copies(moment, sender, server)
     yield from held_deliveries(moment, server)
-    for address, client in state.clients.items():
+    for address, client in state.own_clients.items():
         if client.operation:
             yield repetition(moment, address, server)
 

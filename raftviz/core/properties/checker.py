@@ -13,7 +13,7 @@ from raftviz.core.properties.assumptions import Blame
 from raftviz.core.properties.branch_facts import BranchFacts
 from raftviz.core.properties.check_context import CheckContext, CheckFailure, note_initial_facts
 from raftviz.core.properties.check_table import CLIENT_CHECKS, checks_for
-from raftviz.core.properties.client_operations import note_if_checkable
+from raftviz.core.properties.client_operations import GAVE_UP, note_if_checkable
 from raftviz.core.properties.clients import note_request
 from raftviz.core.properties.event_changes import note_changes
 from raftviz.core.properties.properties import (
@@ -177,6 +177,10 @@ class Checker:
             own = self._by_branch.get(line.number, [])
             found = own[: bisect_left(own, end, key=lambda violation: violation.event)] + found
         return found
+
+    def has_given_up(self, branch: Branch) -> bool:
+        """Return whether a response on ``branch`` couldn't be checked, so that no violation is no proof."""
+        return self._facts_of(branch, len(branch)).find(GAVE_UP) is not None
 
     def is_violated(self, name: str, branch: Branch, first: int, count: int) -> bool:
         """Return whether an event of ``branch`` from ``first`` to ``count - 1`` violates a property."""

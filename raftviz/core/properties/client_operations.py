@@ -35,8 +35,8 @@ from raftviz.raft.state_machine import MACHINES, SESSION_EXPIRED, command_words,
 def changed_operations(record: Record) -> tuple[Operation | None, Operation | None]:
     """Return the client's operation that ended in this event, and the operation that began.
 
-    An operation ends when the client receives the response. In recordings, a client can also stop
-    waiting without a response. A repeated request does not begin a new operation.
+    An operation ends when the client receives the response. Under a load and in recordings, a client
+    can also stop waiting without a response. A repeated request does not begin a new operation.
     """
     before, after = record.before, record.after
     assert isinstance(after, Client)
@@ -87,6 +87,8 @@ def linearizability(facts: BranchFacts, number: int, record: Record) -> CheckFai
     is still the same operation.
     """
     checked = check_operations(facts, number, record)
+    if checked is not None and checked.verdict is ResponseVerdict.UNKNOWN:
+        facts.first(GAVE_UP, None, 0, number)
     if checked is None or checked.verdict is not ResponseVerdict.BROKEN:
         return None
     assert isinstance(record.event, Delivered)
@@ -126,10 +128,10 @@ def _note_call(facts: BranchFacts, call: Call, command: Command) -> None:
         if facts.find(CHECKS_OPERATIONS) is None:
             return
         machine = facts.history.settings.options.machine
-        checks = LogOrder(MACHINES[machine]), DeferredSearch(new_check(machine))
+        checks = LogOrder(MACHINES[machine], key[1]), DeferredSearch(new_check(machine))
     order, search = checks
     if order is not None:
-        order = order.with_call(call, command)
+        order = order.with_call(call, command, facts)
     elif not search.result().now:
         return
     facts.note_latest(key, (order, search.then(partial(with_call, call=call))), call.event)
@@ -144,16 +146,24 @@ def _check_end(
         return None
     order, search = checks
     is_answered = isinstance(event, Delivered) and isinstance(event.flight.message, ClientResponse)
-    operation = order.waiting.get(client) if order else None
+    operation = order.operation(command, facts) if order else None
     call = operation.call if operation else search.result().call_of(client)
-    if call is None:
-        if order is None:
-            return None
-        call = Call(client, command.text, number)  # too many clients waited to store the request
     result = received_result(record)
-    end = Return(call, None if result == SESSION_EXPIRED else result, number)
+    # Without a call, too many clients waited to store the request, or the search has stopped waiting.
+    end = Return(
+        call or Call(client, command.text, number),
+        None if result == SESSION_EXPIRED else result,
+        number,
+    )
+    if call is None and order is None:
+        return CheckedResponse(ResponseVerdict.UNKNOWN, search, end) if is_answered else None
     after = search.then(partial(_search_end, end=end, is_answered=is_answered))
-    order = order.with_return(end, facts.branch) if order and operation else None
+    if order is None or operation is None:
+        order = None
+    elif is_answered:
+        order = order.with_return(end, command, facts)
+    else:
+        order = order.with_loss(command, number, facts)
     facts.note_latest(key, (order, after), number)
     if not is_answered:
         return None
@@ -211,6 +221,11 @@ class ResponseReader:
 
 CHECKS_OPERATIONS = "checks operations"
 """The key of a fact. If this fact is stored, the results of client requests can be checked."""
+
+GAVE_UP = "gave up on operations"
+"""The key of a fact about the first response that overlapped with too many operations to be checked."""
+
+TOO_MANY_ORDERS = "There are too many overlapping operations to check linearizability."
 
 _START = frozenset({"language", "log"})
 """The fields of a server that a recording must contain at the start. If a field is missing, the

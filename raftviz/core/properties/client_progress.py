@@ -38,7 +38,8 @@ def check_client_progress(world: World) -> Violation | None:
     Clients whose link to the leader is cut or loses messages are not checked.
     """
     began, began_us = len(world.branch) - 1, world.time_us
-    serials = {client.id: client.serial for client in world.clients.values() if client.retries}
+    patient = (client for client in world.clients.values() if client.retries and not client.load)
+    serials = {client.id: client.serial for client in patient}
 
     naming = world.history.naming
 
@@ -113,7 +114,7 @@ def _is_reliable(world: World, client: Address, server: int) -> bool:
 
 def _search_us(world: World) -> int:
     """Return the longest time until a client's request has reached each server."""
-    settings, network = world.settings, world.network
+    settings, network = world.current_settings, world.network
     latency_us = max(quality.latency_us[1] for quality in (network.quality, *network.own_qualities))
     timeouts = _TIMEOUTS_PER_SERVER * len(world.hosts) + 2  # The first server is also asked twice.
     delays_us = 2 * (REORDER_FACTOR + 2) * latency_us

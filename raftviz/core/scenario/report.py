@@ -6,6 +6,7 @@ from typing import Any
 import attrs
 
 from raftviz.core.properties.blocked_election import blocked_election
+from raftviz.core.properties.client_operations import TOO_MANY_ORDERS
 from raftviz.core.properties.properties import Violation
 from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.runner import Failure, IneffectiveAction, ScenarioRunner
@@ -179,13 +180,24 @@ def host_line(host: Host, history: History) -> str:
     )
 
 
-def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[str]:
-    """Yield the lines that ``raftviz run`` prints about the result of a scenario or a recording."""
+def summary(
+    outcome: ScenarioResult,
+    violations: list[Violation],
+    writes: str = "",
+    *,
+    has_given_up: bool = False,
+) -> Iterator[str]:
+    """Yield the lines that ``raftviz run`` prints about the result of a scenario or a recording.
+
+    ``writes`` says how the clients fared. If the check of linearizability ``has_given_up``, the run is no pass.
+    """
     history, root = outcome.history, outcome.history.root
     title = outcome.title or "A cluster"
     yield (
         f"{title}: {in_ms(outcome.end_us):,.1f} ms, {counted(len(root), 'event')}, checksum {trace_hash(history)[:16]}"
     )
+    if writes:
+        yield f"  {writes}"
     if history.settings.variants:
         yield f"  enabled bugs: {', '.join(history.settings.variants)}"
     for host in _hosts(history, root):
@@ -202,7 +214,9 @@ def summary(outcome: ScenarioResult, violations: list[Violation]) -> Iterator[st
             f"  VIOLATED at {in_ms(violation.time_us):,.1f} ms{of}: {violation.property.title}: "
             f"{violation.explanation}"
         )
-    if not violations:
+    if has_given_up:
+        yield f"  NOT CHECKED: {TOO_MANY_ORDERS}"
+    elif not violations:
         yield f"  {NO_VIOLATION}"
 
 

@@ -24,7 +24,7 @@ def due_retries(moment: Moment) -> Iterator[acts.Wake]:
     world = World.aside(moment)
     leader = working_leader(world)
     for client in world.clients.values():
-        if client.operation and client.retries:
+        if client.operation and client.retries and not client.load:
             tried = {*_latest_retries(moment, -client.id)}
             if leader:
                 if (leader, world.hosts[leader].server.current_term) not in tried:

@@ -7,6 +7,7 @@ from itertools import islice
 from operator import attrgetter
 
 from raftviz.core.changes.detection import HEARTBEAT_IDS
+from raftviz.core.compare.write_counts import BranchWrites
 from raftviz.core.properties.checker import Checker
 from raftviz.core.session.branch_index import BranchIndex, Indexes
 from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority, milestone_at
@@ -116,6 +117,8 @@ class Milestones:
     def __init__(self, history: History, checker: Checker) -> None:
         self.history = history
         self.checker = checker
+        self.writes = BranchWrites()
+        """Under a load, captions tell these counts instead of single writes."""
         self._indexes: Indexes[_Index] = Indexes(partial(_Index, history))
 
     def is_near(self, branch: Branch, count: int) -> bool:

@@ -18,7 +18,7 @@ from raftviz.core.sim.clients.client import OLD_ANSWER, SKIP
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost
 from raftviz.core.sim.history import Branch, History, Record
 from raftviz.core.sim.host import Host
-from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.server_settings import client_timeout_us, settings_of
 from raftviz.core.sim.split_vote import split_votes
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
@@ -320,8 +320,11 @@ def _of_new_entries(history: History, branch: Branch, added: Change) -> Mileston
     commit = committed.event_of(entries[0].index, entries[0].term)
     if commit is not None:
         age_us = branch[number].time_us - branch.time_at(commit + 1)
-        current = settings_of(history.settings, history.network_at(branch, number), new.leader_id)
-        if commit < 0 or age_us > current.heartbeat_us:
+        network = history.network_at(branch, number)
+        usual_us = settings_of(history.settings, network, new.leader_id).heartbeat_us
+        if network.load:  # A distant follower is always a little behind.
+            usual_us = max(usual_us, client_timeout_us(history.settings, network))
+        if commit < 0 or age_us > usual_us:
             is_pending = committed.last_index_in(new.log) < entries[-1].index
             request = _carried_request(branch, number, branch[number]) if is_pending else None
             return Milestone(number, MilestoneKind.CATCH_UP, Priority.NORMAL, request, entries)

@@ -124,7 +124,7 @@ class Session(HistoryCursor):
         settings = settings or Settings()
         options = attrs.evolve(settings.options, no_op=False)
         session = cls.of_settings(
-            attrs.evolve(settings, options=options, requests_us=0), "Whiteboard"
+            attrs.evolve(settings, options=options, requests_us=0, load=0), "Whiteboard"
         )
         session.dispatch(Whiteboard(is_on=True))
         return session

@@ -43,7 +43,7 @@ class EventForecast:
 
 def _is_steady(world: World) -> bool:
     # A follower can drop a read, and its client then sends nothing until it times out.
-    if world.settings.options.reads != "log":
+    if world.settings.options.reads != "log" or world.network.load:
         return False
     if any(client.operation and not client.every_us for client in world.clients.values()):
         return False

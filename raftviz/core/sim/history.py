@@ -132,6 +132,11 @@ class State:
     network: Network
     flights: Mapping[int, Flight]
 
+    @property
+    def own_clients(self) -> Mapping[Address, Client]:
+        """The clients that a user can choose: all except those of a load."""
+        return {address: client for address, client in self.clients.items() if not client.load}
+
 
 @attrs.define
 class BranchLabel:
@@ -725,6 +730,8 @@ def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
         hosts = hosts if hosts.get(part) is after else {**hosts, part: after}
     elif isinstance(after, Network):
         network = after
+    elif part in clients:
+        clients = {**clients, part: after}
     else:
         clients = dict(sorted({**clients, part: after}.items(), reverse=True))
     flying = dict(flights)

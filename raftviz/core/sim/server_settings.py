@@ -79,6 +79,22 @@ def current_settings(settings: Settings, network: Network) -> Settings:
     return attrs.evolve(with_timers(settings, usual), options=usual.options, **quality)
 
 
+def client_timeout_us(settings: Settings, network: Network) -> int:
+    """Return how long a client waits for a server. With sites or a load, the default grows with the distances.
+
+    A write can take three round trips: one to the leader, one for the entries ahead of it, and its own.
+    """
+    chosen_us = settings.client_timeout_us
+    if not (network.sites or network.load) or chosen_us != _USUAL_CLIENT_TIMEOUT_US:
+        return chosen_us
+    one_way_us = max(network.quality.latency_us[1], network.sites.longest_one_way_us)
+    disk_us = settings_of(settings, network).disk_us[1]
+    return max(chosen_us, 6 * one_way_us + 3 * disk_us + settings.batch_us)
+
+
+_USUAL_CLIENT_TIMEOUT_US = Settings().client_timeout_us
+
+
 # Describe settings
 
 

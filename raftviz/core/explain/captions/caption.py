@@ -17,6 +17,8 @@ from itertools import takewhile
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.compare.write_counts import Stall
+from raftviz.core.compare.write_words import counts_words, is_stall_notable
 from raftviz.core.explain.captions.hidden_ideas import shown_headline
 from raftviz.core.explain.event_words.action_text import ACTION_LABEL
 from raftviz.core.explain.event_words.count_text import late_votes
@@ -44,16 +46,18 @@ from raftviz.core.explain.majorities.elections import refusal_argument, shown_ma
 from raftviz.core.properties.properties import Violation, harmful
 from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.session.milestone_index import Milestones, moment_after
-from raftviz.core.session.milestones import Milestone, MilestoneKind
+from raftviz.core.session.milestones import Milestone, MilestoneKind, Priority
 from raftviz.core.session.moves import rests
 from raftviz.core.session.narration import CaptionNote
 from raftviz.core.session.stop_context import NO_STOP_CONTEXT, StopContext
 from raftviz.core.session.waves import Wave
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.events import Lost, Wrote
+from raftviz.core.sim.events import ActionPerformed, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.units import duration_words
+from raftviz.raft.addresses import LOAD_CLIENTS
 from raftviz.raft.log import Entry
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.sentences import Mention, Phrase, Text, paragraph, say
@@ -186,6 +190,10 @@ def shown_caption(
     if given_caption:
         caption = _from_given_caption(given_caption, cursor.moment, explained, cursor.violations)
         caption = attrs.evolve(caption, subject=_with_named(caption, cursor.moment))
+    elif not cursor.is_on_event and _is_load_traffic(
+        explained, cursor.milestones, cursor.violations
+    ):
+        caption = _load_caption(cursor.moment, cursor.milestones)
     elif wave := cursor.wave_of(explained):
         caption = caption_of_wave(wave, cursor.violations)
     else:
@@ -253,6 +261,8 @@ def _true_captions(
     """Yield the sentences that are worth a stop and still true, the best one first."""
     for number in _events(moment, milestones, violations, context):
         explained = moment_after(moment, number + 1)
+        if not context.is_named and _is_load_traffic(explained, milestones, violations):
+            yield _load_caption(moment, milestones)
         caption, milestone = (
             event_caption(explained, violations),
             milestones.at(moment.branch, number),
@@ -275,6 +285,34 @@ def _true_captions(
             continue
         if caption.phrase and is_still_true(caption.phrase, milestone, explained, moment):
             yield _completed(caption, milestone, explained, moment) if milestone else caption
+
+
+def _is_load_traffic(
+    explained: Moment, milestones: Milestones, violations: Sequence[Violation]
+) -> bool:
+    """Return whether a load is running, and the last event is no more than routine for it."""
+    record, secrecy = explained.last, explained.secrecy
+    if record is None or not (explained.network.load or record.part in LOAD_CLIENTS):
+        return False
+    if (
+        violations
+        or secrecy.hides_clients
+        or secrecy.hides_explanations
+        or explained.network.is_whiteboard
+    ):
+        return False
+    if milestone := milestones.at(explained.branch, explained.count - 1):
+        return milestone.priority is Priority.BACKGROUND
+    return not isinstance(record.event, ActionPerformed)
+
+
+def _load_caption(moment: Moment, milestones: Milestones) -> Caption:
+    """Count the writes, because a load has too many to tell each one."""
+    counts = milestones.writes.counts(moment)
+    text, since_us = f"So far, {counts_words(counts)}.", counts.stalled_since_us
+    if since_us is not None and is_stall_notable(Stall(since_us, moment.time_us), moment):
+        text = f"No write has succeeded for {duration_words(moment.time_us - since_us)}. {text}"
+    return Caption(Headline(text, ""), NO_SUBJECT, is_summary=True)
 
 
 def _completed(

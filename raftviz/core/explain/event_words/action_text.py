@@ -13,6 +13,7 @@ from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms_words
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.sentences import Mention, Phrase, Text, as_phrase, needing, say
+from raftviz.system.plurals import counted
 
 ACTION_LABEL = as_phrase("Action: ")
 
@@ -52,4 +53,10 @@ def act_sentence(event: ActionPerformed, part: Address, *, naming: Naming) -> Ph
     if isinstance(act := event.act, acts.SetRequests) and act.every_us and not event.note:
         # The commands get no captions during playback, so this sentence stays, and must not read as an order.
         return say("A client now writes every {interval}.", interval=ms_words(act.every_us))
+    if isinstance(act, acts.SetLoad) and act.rate and not event.note:
+        rate = counted(act.rate, "write")
+        deadline = (
+            f", each with a deadline of {ms_words(act.deadline_us)}" if act.deadline_us else ""
+        )
+        return say("Clients now send {rate} per second{deadline}.", rate=rate, deadline=deadline)
     return say("{label}{words}.", label=ACTION_LABEL, words=event_words(event, part, naming=naming))

@@ -7,7 +7,7 @@ from typing import assert_never
 from raftviz.core.explain.event_words.action_text import act_sentence, event_words
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.actions.targets import KIND_WORDS
-from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.client import GIVE_UP, RETRY, Client
 from raftviz.core.sim.events import (
     ActionPerformed,
     Applied,
@@ -24,7 +24,7 @@ from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages
-from raftviz.raft.addresses import Address, Naming
+from raftviz.raft.addresses import LOAD_CLIENTS, Address, Naming
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.phrases import entries_text, members_words
 from raftviz.raft.quorum import Configuration
@@ -186,7 +186,7 @@ def event_sentence(record: Record, naming: Naming) -> Phrase:  # noqa: C901, PLR
                 "{me} is done waiting for more commands to batch into one AppendEntries request.",
             )
         case Woke(address=client):
-            return about(client, _client_timer_template(record.before))
+            return about(client, _client_timer_template(record))
         case UnexplainedChange(address=address, text=text):
             return about(address, "{me}: {text}.", text=_NOTE_WORDS.get(text, text))
         case ActionPerformed():
@@ -232,7 +232,11 @@ def timer_words(before: object) -> Text:
     )
 
 
-def _client_timer_template(before: object) -> str:
+def _client_timer_template(record: Record) -> str:
+    if record.part in LOAD_CLIENTS and not record.has(RETRY):
+        is_over = record.has(GIVE_UP)
+        return "{me}'s deadline passed." if is_over else "It was {me}'s turn to send a write."
+    before = record.before
     if not isinstance(before, Client) or before.alarm_us >= NEVER:
         return "{me}'s <timer> expired."  # A recording does not say which timer expired.
     if before.wake_us <= before.next_us:

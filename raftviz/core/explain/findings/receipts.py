@@ -205,7 +205,7 @@ def receipts_at(moment: Moment) -> list[Receipt]:
 
 def newest_receipts(moment: Moment, count: int) -> list[Receipt]:
     """Return the last few receipts of the newest clients, oldest first. It reads no log, so none is broken."""
-    clients = [*moment.state.clients][-2 * count :]
+    clients = [*moment.state.own_clients][-2 * count :]
     numbers = merge(*[client_events(moment, client) for client in clients], reverse=True)
     found = filter(None, (receipt_in(moment.branch, number) for number in numbers))
     return [*islice(found, count)][::-1]

@@ -40,6 +40,7 @@ from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.core.sim.repeats import skipped_with_compacted
+from raftviz.core.sim.server_settings import client_timeout_us
 from raftviz.raft.extensions import reasons as extensions
 from raftviz.raft.messages import ClientRequest, ClientResponse, NotLeader
 from raftviz.raft.sentences import NOTHING_SAID, Phrase
@@ -57,13 +58,13 @@ def questions(past: RunPast) -> Iterator[WhyQuestion]:
     moment, tickets = past.moment, _tickets(past)
     if moment.secrecy.hides_clients:
         return
-    for client in moment.state.clients.values():
+    for client in moment.state.own_clients.values():
         if (request := request_at(past, client.id)) is None:
             continue
         about, group = frozenset({client.id}), QuestionGroup.BOOKING
         if operation := client.operation:
             waited_us = moment.time_us - operation.invoked_us
-            is_late = waited_us > moment.history.settings.client_timeout_us
+            is_late = waited_us > client_timeout_us(moment.history.settings, moment.network)
             group = QuestionGroup.ODD if is_late or why_waiting(moment, client) else group
         elif (ticket := tickets.get(request)) and (rival := _rival(request, ticket, tickets)):
             # Both bookings have the same answer, so the list shows it once.
@@ -162,7 +163,7 @@ def _receipt(past: RunPast, request: SentRequest) -> Receipt | None:
 def _tickets(past: RunPast) -> dict[SentRequest, Receipt]:
     """Return the ticket for the latest request of each recently active client, if the request is a booking."""
     latest = nlargest(
-        _MOST_COMPARED, past.moment.state.clients, key=lambda it: past.last_change("asked", it)
+        _MOST_COMPARED, past.moment.state.own_clients, key=lambda it: past.last_change("asked", it)
     )
     requests = filter(None, (request_at(past, client) for client in latest))
     receipts = ((request, _receipt(past, request)) for request in requests)

@@ -204,7 +204,7 @@ def client_effects(fault: PastFault) -> Iterator[FaultEffect]:
     """Say whether a client had to retry, or still waits, because a fault stopped its request, response or leader."""
     past, first = fault.past, dict[int, int]()
     if host := fault.stopped_leader:
-        for client in past.as_of(fault.number).moment.state.clients.values():
+        for client in past.as_of(fault.number).moment.state.own_clients.values():
             if client.operation and client.operation.asked == host.id:
                 first[client.id] = fault.number
     for stopped in reversed(fault.of_type(raft.ClientRequest, raft.ClientResponse, raft.NotLeader)):

@@ -21,6 +21,7 @@ from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.links.partition import is_connected
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, would_suffice
+from raftviz.core.sim.server_settings import client_timeout_us
 from raftviz.raft.server import Leader, Server
 from raftviz.system.word_lists import listed
 
@@ -47,7 +48,7 @@ _MOST_NAMES = 4
 
 def waiting_note(moment: Moment) -> str:
     """Say why clients still wait, if the servers can do no more for them. Otherwise return an empty text."""
-    clients = [client for client in moment.state.clients.values() if client.operation]
+    clients = [client for client in moment.state.own_clients.values() if client.operation]
     if all(client.retries for client in clients):
         return ""
     is_settled = not any(client.retries for client in clients) and all(
@@ -64,7 +65,7 @@ def waiting_reasons(moment: Moment, clients: Iterable[Client] | None = None) -> 
         return ""
     name = moment.naming.name
     groups: dict[tuple[str, int], list[str]] = {}
-    for client in moment.state.clients.values() if clients is None else clients:
+    for client in moment.state.own_clients.values() if clients is None else clients:
         if client.operation and (reason := why_waiting(moment, client)):
             groups.setdefault((reason, client.operation.asked), []).append(name(client.id))
     return " ".join(
@@ -90,7 +91,7 @@ def why_waiting(moment: Moment, client: Client) -> str:
     if reason := REJECTED if is_rejected(moment, client) else _why_silent(past, operation):
         return reason
     waited_us = moment.time_us - moment.branch.time_at(past.last_change("asked", client.id) + 1)
-    is_overdue = waited_us > moment.history.settings.client_timeout_us
+    is_overdue = waited_us > client_timeout_us(moment.history.settings, moment.network)
     return OVERDUE if is_overdue and not moment.network.is_whiteboard else ""
 
 

@@ -18,7 +18,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.server_fields import SERVER_FIELDS
-from raftviz.core.sim.server_settings import setting_words, settings_of
+from raftviz.core.sim.server_settings import client_timeout_us, setting_words, settings_of
 from raftviz.core.sim.units import NEVER, duration_words, ms_words, span_words
 from raftviz.raft.addresses import Naming
 from raftviz.raft.cluster import Options
@@ -61,12 +61,14 @@ def setting_lines(moment: Moment) -> list[str]:
         "election_timeout_us": f"Election timeout: {span_words(own.election_timeout_us)}.",
         "heartbeat_us": f"Heartbeat interval: {ms_words(own.heartbeat_us)}.",
         "disk_us": f"Disk write: {span_words(own.disk_us)}.",
-        "client_timeout_us": f"Client timeout: {ms_words(settings.client_timeout_us)}.",
+        "client_timeout_us": f"Client timeout: {ms_words(client_timeout_us(settings, network))}.",
         "latency_us": f"Network (including clients): {value_words('quality', network.quality, naming)}.",
     }
     lines += (
         line for name, line in timing.items() if name not in untold and not network.is_whiteboard
     )
+    if load := network.load:
+        lines.append(f"Load: {load.rate} writes per second, deadline {ms_words(load.deadline_us)}.")
     if settings.drift:
         lines.append(f"Clocks can run up to {settings.drift:.0%} fast or slow.")
     options = [
@@ -93,7 +95,7 @@ def setting_lines(moment: Moment) -> list[str]:
 def state_lines(moment: Moment) -> list[str]:
     """Return the state of the servers, their logs, the network and the clients."""
     state = moment.state
-    clients = sorted(state.clients.values(), key=lambda client: client.operation is None)
+    clients = sorted(state.own_clients.values(), key=lambda client: client.operation is None)
     known = [client for client in clients if "operation" not in client.unknown]
     return [
         *(_server_line(host, moment) for host in state.hosts.values()),

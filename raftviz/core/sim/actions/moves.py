@@ -98,7 +98,9 @@ class Whiteboard(Action):
             world.queue.add_host(world.hosts[host.id])
         for address, client in sorted(world.clients.items(), reverse=True):
             if client.operation or client.every_us:
-                wake_us = now + world.settings.client_timeout_us if client.retries else NEVER
+                wake_us = (
+                    now + world.current_settings.client_timeout_us if client.retries else NEVER
+                )
                 next_us = now + client.every_us if client.every_us else NEVER
                 after = replace(client, wake_us=wake_us, next_us=next_us)
                 world.record(UnexplainedChange(address, text), cause, address, after, ())

@@ -39,7 +39,7 @@ def _all_moves(context: ActionContext, machine: str) -> Iterator[acts.Action]:
         yield from (acts.Release(selector_of(flight)), acts.Drop(selector_of(flight)))
     for server, host in context.hosts.items():
         if host.server.leader_id == server:
-            yield from (acts.Wake(-client, server) for client in context.clients)
+            yield from (acts.Wake(-it.id, server) for it in context.clients.values() if not it.load)
 
 
 def election_attempts(world: World, candidate: int) -> Iterator[None]:

@@ -15,21 +15,21 @@ from msgspec.structs import replace
 
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client, LoadNotes
-from raftviz.core.sim.links.network import Flight, Network
+from raftviz.core.sim.links.network import Flight
+from raftviz.core.sim.links.sites import Sites
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.addresses import LOAD_CLIENTS, Address
 from raftviz.raft.messages import ClientResponse, NotLeader
 from raftviz.raft.reasons import Because, Explanation
-from raftviz.raft.state_machine import SESSION_EXPIRED
+from raftviz.raft.state_machine import SESSION_EXPIRED, numbered_booking
 
 
 class LoadPool:
     """An index of the load's clients among ``everyone``. Call ``note`` after each change of one."""
 
-    def __init__(self, everyone: Mapping[Address, Client], network: Network) -> None:
-        self._clients, self._network = everyone, network
-        self._sites = client_sites(network)
+    def __init__(self, everyone: Mapping[Address, Client], sites: Sites) -> None:
+        self._clients, self._sites = everyone, sites
         self.writes = 0
         """The number of writes that have begun."""
         self._unread = 0
@@ -45,7 +45,7 @@ class LoadPool:
         """Update the index after a client has changed."""
         if (notes := after.load) is None:
             return
-        site = site_of(self._network, after.id)
+        site = self._sites.site_of(after.id)
         self.writes = max(self.writes, notes.number)
         newest = self._newest.get(site, (0, 0, 0))
         if (notes.learned_us, after.id) >= newest[:2]:
@@ -56,26 +56,19 @@ class LoadPool:
 
     def take_client(self) -> Client:
         """Return the first idle client of the site whose turn it is. It can be a new one."""
-        idle = self._idle[self._sites[self.writes % len(self._sites)]]
+        names = self._sites.load_sites or ("",)
+        idle = self._idle[names[self.writes % len(names)]]
         while not idle:
             address = LOAD_CLIENTS[self._unread]
             self._unread += 1
             if address not in self._clients or not self._clients[address].operation:
-                heappush(self._idle[site_of(self._network, address)], -address)
+                heappush(self._idle[self._sites.site_of(address)], -address)
         address = -heappop(idle)
         return self._clients.get(address) or Client(address)
 
     def leader_for(self, client: Address) -> int:
         """Return the server that the clients of this one's site take for the leader, or 0."""
-        return self._newest.get(site_of(self._network, client), (0, 0, 0))[2]
-
-
-def client_sites(network: Network) -> tuple[str, ...]:  # noqa: ARG001, D103
-    return ("",)
-
-
-def site_of(network: Network, address: Address) -> str:  # noqa: ARG001, D103
-    return ""
+        return self._newest.get(self._sites.site_of(client), (0, 0, 0))[2]
 
 
 def begin_write(
@@ -84,7 +77,7 @@ def begin_write(
     """Send the load's write with this number to ``server``."""
     machine = settings.options.machine
     if machine == "seats":
-        text = f"book guest{number}"
+        text = numbered_booking(number)
     else:
         own_number = client.answered + 1 if machine == "lock" else number
         text = clients.generate_command(machine, "xyz"[number % 3], own_number, client.id)

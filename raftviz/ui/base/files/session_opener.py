@@ -75,6 +75,8 @@ def _settings_at(moment: Moment) -> Settings:
         start={},
         variants=tuple(bug for bug in moment.network.variants if bug in moment.named_variants),
         requests_us=max((client.every_us for client in moment.state.clients.values()), default=0),
+        load=moment.network.load.rate,
+        deadline_us=moment.network.load.deadline_us,
         **dict.fromkeys(CORRECTIONS, True),  # type: ignore[arg-type]
     )
 

@@ -7,6 +7,7 @@ import attrs
 from raftviz.core.sim.units import in_ms
 from raftviz.raft.addresses import Address, Naming
 from raftviz.ui.base.theme.time_axis import TimeScale
+from raftviz.ui.panels.clients.load_rows import LOAD_ROWS, WriteMark, write_marks
 from raftviz.ui.panels.clients.model import ChartOperation, Operations
 
 MOST_BARS = 400
@@ -51,6 +52,14 @@ class OperationsLayout:
     crowds: tuple[Crowd, ...]
     moments: Sequence[tuple[Address, int]] = ()
     """The result of ``moments_of``, unless it is hidden."""
+    load_rows: tuple[str, ...] = ()
+    """The names of the load's rows, which follow those of the clients."""
+    marks: tuple[WriteMark, ...] = ()
+
+
+def load_rows_of(operations: Operations) -> tuple[str, ...]:
+    """Return the names of the load's rows. Without a load, there are none."""
+    return LOAD_ROWS if operations.writes.has_load else ()
 
 
 def chart(
@@ -70,7 +79,9 @@ def chart(
             crowds.append(Crowd(row, x0, x1, len(found)))
             found = [operation for operation in found if operation.unexplained]
         bars += [_bar(operation, row, scale, head_us) for operation in found]
-    return OperationsLayout(tuple(clients), tuple(bars), tuple(crowds))
+    load_rows = load_rows_of(operations)
+    marks = tuple(write_marks(operations.writes, scale)) if load_rows else ()
+    return OperationsLayout(tuple(clients), tuple(bars), tuple(crowds), (), load_rows, marks)
 
 
 def _bar(operation: ChartOperation, row: int, scale: TimeScale, head_us: int) -> OperationBar:

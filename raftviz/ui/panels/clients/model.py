@@ -8,17 +8,17 @@ from bisect import bisect_left, bisect_right
 
 import attrs
 
+from raftviz.core.compare.write_counts import WriteReader
 from raftviz.core.properties import client_operations
 from raftviz.core.properties.branch_facts import BranchFacts
+from raftviz.core.properties.client_operations import TOO_MANY_ORDERS
 from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import BranchIndex
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import Branch, History, Record
-from raftviz.raft.addresses import Address
+from raftviz.raft.addresses import LOAD_CLIENTS, Address
 from raftviz.raft.state_machine import command_words
 from raftviz.system.plurals import counted
-
-TOO_MANY_ORDERS = "There are too many overlapping operations to check linearizability."
 
 
 @attrs.frozen
@@ -68,7 +68,10 @@ class ChartOperation:
 
 
 class Operations(BranchIndex):
-    """All operations of a branch, in the order of their first requests."""
+    """All operations of a branch, in the order of their first requests.
+
+    The operations of a load are only counted, in ``writes``.
+    """
 
     def __init__(self, history: History, branch: Branch, parent: "Operations | None") -> None:
         super().__init__(branch, parent)
@@ -88,7 +91,9 @@ class Operations(BranchIndex):
         self._answers = array("q")
         self.changes = 0
         """A number that increases whenever an operation changes."""
+        self.writes = WriteReader(history.settings, history.start)
         if parent is not None:
+            self.writes.read(branch.records(0, branch.fork))
             self._take_over(parent, branch.fork)
 
     def _take_over(self, parent: "Operations", fork: int) -> None:
@@ -104,11 +109,20 @@ class Operations(BranchIndex):
         self.of_client.setdefault(operation.client, []).append(operation)
 
     def _note(self, number: int, record: Record) -> None:
+        self.writes.read((record,))
         if record.part >= 0:
             return
         self.changes += 1
         checked = client_operations.check_operations(self._facts, number, record)
         ended, begun = client_operations.changed_operations(record)
+        if record.part in LOAD_CLIENTS:
+            if ended and checked and checked.verdict is not ResponseVerdict.FINE:
+                text, result = ended.command.text, checked.end.result or ""
+                doubted = ChartOperation(
+                    -1, record.part, ended.command.serial, text, [], result=result
+                )
+                self._doubts.append((number, checked.verdict, doubted))
+            return
         if ended is not None:
             self._answer(number, record, checked)
         before, after = record.before, record.after
@@ -193,20 +207,21 @@ def verdict_words(operations: Operations, count: int) -> str:
     asked, told = operations.how_many(count)
     verdict, because = operations.verdict_at(count)
     waiting = f" and {asked - told} with no response" if asked > told else ""
-    many = f"{counted(told, 'completed operation')}{waiting}"
+    has_load = operations.writes.has_load
+    many = "" if has_load else f"{counted(told, 'completed operation')}{waiting}. "
     if client_operations.lacks_operations(operations.history):
-        return f"{many}. The recording doesn't have enough data to check linearizability."
+        return f"{many}The recording doesn't have enough data to check linearizability."
     if client_operations.starts_with_entries(operations.history):
         return (
-            f"{many}. Linearizability can't be checked because the logs already had entries when the "
+            f"{many}Linearizability can't be checked because the logs already had entries when the "
             "simulation started. There's no way to know when clients sent those commands."
         )
     if verdict is ResponseVerdict.UNKNOWN:
-        return f"{many}. {TOO_MANY_ORDERS}"
-    if not told:
+        return f"{many}{TOO_MANY_ORDERS}"
+    if not (told or has_load):
         return "No client has received a response yet."
     if because is None:
-        return f"{many}. All responses are consistent (linearizable)."
+        return f"{many}All responses are consistent (linearizable)."
     naming = operations.history.naming_in(operations.branch)
     response = f"the response “{because.result}”" if because.result else "an empty response"
     return (

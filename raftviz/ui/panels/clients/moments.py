@@ -54,7 +54,8 @@ def moments_of(operations: Operations, count: int, time_us: int) -> list[tuple[A
     The times increase. An operation whose response violates linearizability gets none.
     """
     history, (asked, _) = operations.history, operations.how_many(count)
-    if asked > MOST_OPERATIONS or lacks_operations(history) or starts_with_entries(history):
+    is_long = asked > MOST_OPERATIONS or operations.writes.has_load
+    if is_long or lacks_operations(history) or starts_with_entries(history):
         return []
     known: dict[Span, ChartOperation] = {}
     for operation in (whole.before(count) for whole in operations.all[:asked]):

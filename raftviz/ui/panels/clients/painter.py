@@ -96,7 +96,7 @@ def paint_chart(
         with clipped(painter, QRectF(0, lanes.top - 12, scale.width, lanes.height + 12)):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setPen(pen(style.theme.grid))
-            for row in range(len(seen.clients)):
+            for row in range(len(seen.clients) + len(seen.load_rows)):
                 painter.drawLine(QLineF(0, rows.y(row), scale.width, rows.y(row)))
             if rows.is_roomy:
                 _paint_ends(painter, seen, rows)
@@ -104,6 +104,7 @@ def paint_chart(
                 _paint_crowd(painter, crowd, rows)
             for bar in seen.bars:
                 _paint_bar(painter, bar, rows, selected=bar.operation is selected)
+            _paint_load(painter, seen, rows)
             _paint_moments(painter, seen, rows)
             _paint_words(painter, seen, rows)
         paint_axis(painter, rows, style, cursor_us)
@@ -115,6 +116,18 @@ def paint_chart(
         for row, client in enumerate(seen.clients):
             box = QRectF(0, rows.y(row) - high / 2, style.gutter - 10, high)
             write(painter, box, naming.name(client), style.bold, style.theme.text, RIGHT)
+        for row, title in enumerate(seen.load_rows, len(seen.clients)):
+            box = QRectF(0, rows.y(row) - high / 2, style.gutter - 6, high)
+            write(painter, box, title, style.small, style.theme.text, RIGHT)
+
+
+def _paint_load(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:
+    """Paint a tick where a write of the load ended, and a band where the ticks would touch."""
+    theme = rows.style.theme
+    colors = theme.good, theme.text, theme.muted
+    for mark in seen.marks:
+        box = rows.bar(len(seen.clients) + mark.row, mark.x0 - 0.75, mark.x1 + 0.75, 1.5)
+        painter.fillRect(box.adjusted(0, 2, 0, -2), QColor(colors[mark.row]))
 
 
 def _paint_ends(painter: QPainter, seen: OperationsLayout, rows: Rows) -> None:

@@ -7,6 +7,7 @@ from PySide6.QtCore import QPointF, QRectF, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QResizeEvent, QWheelEvent
 from PySide6.QtWidgets import QListWidget, QListWidgetItem, QSizePolicy, QWidget
 
+from raftviz.core.compare.write_words import writes_summary
 from raftviz.core.properties.linearizability import ResponseVerdict
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.session import Session
@@ -21,13 +22,14 @@ from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.indexed_panel import IndexedPage
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import row_layout
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.painted_area import set_scroll_range
 from raftviz.ui.base.widgets.time_chart import TimeChart
 from raftviz.ui.panels.clients.layout import (
     OperationsLayout,
     bar_at,
     chart,
+    load_rows_of,
     next_operation,
     operation_words,
     steps,
@@ -39,6 +41,12 @@ from raftviz.ui.panels.clients.painter import Rows, paint_chart
 HINT = (
     "Each bar is one client operation, from request to response.\n▸ marks a retry. A dashed bar means there's "
     "no response yet.\nClick a bar to list its events. Drag to move through time. Scroll to zoom."
+)
+
+WRITES_HINT = (
+    "A write failed if servers rejected every attempt, so it can never happen. Its result is unknown if an "
+    "attempt got no response by the deadline.\nDuring a stall, clients are waiting and no write succeeds.\n"
+    "Under a load, the chart has a tick wherever a write ended."
 )
 
 _MOMENTS_KEY = " ● marks when an operation could have taken effect."
@@ -137,7 +145,9 @@ class ClientsChart(TimeChart):
     def _rows(self) -> Rows:
         scroll = self.verticalScrollBar().value()
         times = self._moment.history.times if self._moment else SINCE_START
-        spread = len(self._operations.clients) if self.fills_stage and self._operations else 0
+        spread = 0
+        if self.fills_stage and self._operations:
+            spread = len(self._operations.clients) + len(load_rows_of(self._operations))
         return Rows(
             self._style, self._window.scale, self.viewport().height(), scroll, times, spread
         )
@@ -151,6 +161,7 @@ class ClientsChart(TimeChart):
     def _fit_scroll_bar(self, count: int) -> None:
         rows, bar = self._rows(), self.verticalScrollBar()
         height = rows.lanes.height
+        count += len(load_rows_of(self._operations)) if self._operations else 0
         set_scroll_range(bar, height, rows.pitch, max(0, int(count * rows.pitch - height)))
 
     # Handle Qt events
@@ -286,6 +297,7 @@ class ClientsView(IndexedPage[Operations]):
         self._told: tuple[ChartOperation | None, list[tuple[int, str]]] = (None, [])
         self.chart = ClientsChart()
         self.steps = QListWidget()
+        self.writes = text_label(bold=True)
         self.verdict = text_label()
         self._fill()
         self.chart.seek_wanted.connect(self.seek_wanted)
@@ -307,7 +319,12 @@ class ClientsView(IndexedPage[Operations]):
         page.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Ignored)
         page.setMinimumHeight(_LOWEST_CHART)
         row_layout(page, (self.chart, 1), self.steps, margins=0, spacing=0)
-        self._lay_out(page, above=self.verdict)
+        self.writes.setObjectName("writes")
+        self.writes.setToolTip(WRITES_HINT)
+        self.writes.hide()
+        heading = QWidget()
+        column_layout(heading, self.writes, self.verdict, margins=0, spacing=0)
+        self._lay_out(page, above=heading)
         self.setFocusProxy(self.chart)
 
     # Update the displayed data
@@ -327,15 +344,25 @@ class ClientsView(IndexedPage[Operations]):
         self._is_new_history = True
 
     def _show_moment(self, moment: Moment, operations: Operations) -> None:
-        self._show_page(filled=bool(operations.all))
+        self._show_page(filled=bool(operations.all) or operations.writes.has_load)
         self.chart.show_operations(operations, moment, is_new_history=self._is_new_history)
         self._is_new_history = False
+        self._count(operations, moment)
         self._judge(operations, moment)
         self._show_steps(self.chart.chosen)
 
+    def _count(self, operations: Operations, moment: Moment) -> None:
+        counts = operations.writes.counts(moment.time_us)
+        # Lessons and slides hold messages on purpose, so their stalls say nothing about the cluster.
+        is_told = (
+            counts.has_load or not moment.staging.is_prepared
+        ) and not moment.secrecy.hides_clients
+        self.writes.setText(writes_summary(counts, moment) if is_told else "")
+        self.writes.setVisible(bool(self.writes.text()))
+
     def _judge(self, operations: Operations, moment: Moment) -> None:
         verdict, _ = operations.verdict_at(moment.count)
-        is_told = operations.all and not moment.secrecy.hides_harm
+        is_told = (operations.all or operations.writes.has_load) and not moment.secrecy.hides_harm
         key = _MOMENTS_KEY if self.chart.moments else ""
         self.verdict.setText(verdict_words(operations, moment.count) + key if is_told else "")
         tone = "broken" if verdict is ResponseVerdict.BROKEN else "text"

@@ -8,6 +8,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.network import with_quality
 from raftviz.core.sim.actions.settings import TimingAction, network_with
+from raftviz.core.sim.clients.load import NO_LOAD, Load
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.network import Network
 from raftviz.core.sim.server_settings import settings_of, timing_warning
@@ -92,7 +93,11 @@ def row_states(session: Session, rows: tuple[SettingRow, ...], scope: Scope) -> 
     network = moment.state.network
     now = _values(moment, network, scope)
     default = _values(moment, network if scope else moment.history.start.network, None)
-    default = attrs.evolve(default, requests=_per_second(moment.history.settings.requests_us))
+    default = attrs.evolve(
+        default,
+        requests=_per_second(moment.history.settings.requests_us),
+        load=moment.history.start.network.load,
+    )
     states = []
     for row in rows:
         reason = session.obstacle(type(row.action(row.span(now))))
@@ -104,7 +109,9 @@ def row_states(session: Session, rows: tuple[SettingRow, ...], scope: Scope) -> 
 def start_values(settings: Settings) -> SettingValues:
     """Return the values of the sliders at the start of a cluster."""
     server = settings_of(settings, settings.network, 0)
-    return SettingValues(settings.quality, server, _per_second(settings.requests_us))
+    return SettingValues(
+        settings.quality, server, _per_second(settings.requests_us), settings.network.load
+    )
 
 
 def _values(moment: Moment, network: Network, scope: Scope) -> SettingValues:
@@ -114,7 +121,9 @@ def _values(moment: Moment, network: Network, scope: Scope) -> SettingValues:
     elif server:
         quality = quality_of_server(settings, network, server)
     every_us = max((client.every_us for client in moment.state.clients.values()), default=0)
-    return SettingValues(quality, settings_of(settings, network, server), _per_second(every_us))
+    return SettingValues(
+        quality, settings_of(settings, network, server), _per_second(every_us), network.load
+    )
 
 
 def _per_second(every_us: int) -> int:
@@ -126,9 +135,11 @@ def scope_server(scope: Scope) -> int:
     return scope.id if isinstance(scope, PickedServer) else 0
 
 
-def action_for(row: SettingRow, span: Span, scope: Scope) -> acts.Action:
-    """Return the action that sets the value of a row in a scope."""
+def action_for(row: SettingRow, span: Span, scope: Scope, load: Load = NO_LOAD) -> acts.Action:
+    """Return the action that sets the value of a row in a scope. A new deadline keeps the rate of the ``load``."""
     act = row.action(span)
+    if isinstance(act, acts.SetLoad) and act.deadline_us:
+        return attrs.evolve(act, rate=load.rate)
     if scope is None or row.group == "clients":
         return act
     place: dict[str, object] = {"server": scope_server(scope)}

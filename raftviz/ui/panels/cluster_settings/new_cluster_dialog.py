@@ -88,7 +88,7 @@ class NewCluster(ScrollingDialog):
         self._is_error_new = bool(text)
 
     def _set_row(self, row: SettingRow, span: Span) -> None:
-        self._set(row.setting, attrs.astuple(row.action(span), recurse=False)[0])
+        self._set(row.setting, row.value_in(row.action(span)))
 
     def _set(self, name: str, new: object) -> None:
         change: dict[str, Any] = {name: new}

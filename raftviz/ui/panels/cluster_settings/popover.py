@@ -201,7 +201,8 @@ class SettingsPopover(QFrame):
     # Act
 
     def _act(self, row: SettingRow, span: Span) -> None:
-        self._controller.actions.dispatch(model.action_for(row, span, self.scope))
+        load = self._controller.session.moment.network.load
+        self._controller.actions.dispatch(model.action_for(row, span, self.scope, load))
 
     def _set_option(self, name: str, new: OptionValue) -> None:
         self._controller.actions.dispatch(

@@ -1,14 +1,16 @@
 """The table of the form's sliders: their scales, their values, and the actions that set the values."""
 
 from collections.abc import Callable
+from functools import partial
 from typing import Any, Literal
 
 import attrs
 
-from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.scenario.tokens import MIN_REQUEST_INTERVAL_US
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.clients.load import MOST_LOAD, Load
 from raftviz.core.sim.links.network import LinkQuality
 from raftviz.core.sim.server_settings import ServerSettings, speed_words
 from raftviz.core.sim.units import US_PER_S, ms, span_words
@@ -31,6 +33,7 @@ class SettingValues:
     quality: LinkQuality
     server: ServerSettings
     requests: int
+    load: Load
 
 
 @attrs.frozen(eq=False)
@@ -53,6 +56,8 @@ class SettingRow:
     spread: float = 1.0
     setting: str = ""
     """The field of ``Settings`` that has the value at the start, if there is one."""
+    field: int = 0
+    """Which of the action's fields has the value."""
 
     def span(self, values: SettingValues) -> Span:
         """Return the value of this row."""
@@ -76,20 +81,25 @@ class SettingRow:
         text = keyword(text)
         if self.unit == "/s":
             number = 0 if text == "off" else whole_number(text.removesuffix("/s"))
-            if number is None or number > MOST_REQUESTS:
-                message = f"expected a whole number from 0 to {MOST_REQUESTS:,}, not “{text}”"
+            most = min(MOST_REQUESTS, MOST_LOAD)
+            if number is None or number > most:
+                message = f"expected a whole number from 0 to {most:,}, not “{text}”"
                 raise ScriptError(message, 1, 1)
             return number, number
-        word = self.action((1, 1)).word
-        act = act_from_text(f"{word} {text}{self.unit if text[-1:].isdigit() else ''}", 0)
-        found = attrs.astuple(act, recurse=False)[0]
+        words = act_to_text(self.action((1, 1))).rpartition(" ")[0]
+        act = act_from_text(f"{words} {text}{self.unit if text[-1:].isdigit() else ''}", 0)
+        found = self.value_in(act)
         return found if self.is_range else (found, found)
+
+    def value_in(self, act: acts.Action) -> Any:
+        """Return the value that an action of this row sets."""
+        return attrs.astuple(act, recurse=False)[self.field]
 
     def action(self, span: Span) -> acts.Action:
         """Return the action that sets this value for the whole cluster."""
         low, high = span
         if self.unit == "/s":
-            return self.kind(US_PER_S // round(low) if low else 0)
+            return self.kind(round(low))
         if self.unit == "%":
             return self.kind(low)
         return self.kind((round(low), round(high)) if self.is_range else round(low))
@@ -141,7 +151,19 @@ ROWS = (
     ),
     SettingRow(
         "Writes", "Periodic writes per second. The client waits for each response, so the actual rate can be lower.",
-        "clients", acts.SetRequests, lambda values: values.requests,
+        "clients", lambda rate: acts.SetRequests(US_PER_S // rate if rate else 0),
+        lambda values: values.requests,
         Scale.logarithmic(1, MOST_REQUESTS, has_zero=True), "/s", setting="requests_us",
+    ),
+    SettingRow(
+        "Load", "How many writes begin per second, whether or not earlier ones were answered. The Clients "
+        "panel counts how they end.",
+        "clients", acts.SetLoad, lambda values: values.load.rate,
+        Scale.logarithmic(1, MOST_LOAD, has_zero=True), "/s", setting="load",
+    ),
+    SettingRow(
+        "Deadline", "How long a client of the load keeps trying before it gives up on a write.",
+        "clients", partial(acts.SetLoad, 0), lambda values: values.load.deadline_us,
+        _durations(50, 10_000), setting="deadline_us", field=1,
     ),
 )  # fmt: skip

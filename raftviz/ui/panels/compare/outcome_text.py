@@ -6,6 +6,7 @@ from typing import NamedTuple, TypeVar
 
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.compare.results import BranchResults, Majority, candidacy_term
+from raftviz.core.compare.write_words import counts_words, is_stall_notable, stall_words
 from raftviz.core.explain.captions.hidden_ideas import shown_text
 from raftviz.core.explain.findings.receipts import ticket_holder
 from raftviz.core.explain.harms.conflicts import harm_sentence
@@ -14,6 +15,7 @@ from raftviz.core.session.history_cursor import HistoryCursor
 from raftviz.core.sim.branch_statistics import is_leading
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.history import hosts_at
+from raftviz.core.sim.server_settings import client_timeout_us
 from raftviz.core.sim.units import duration_words, ms_text
 from raftviz.raft.sentences import Text, enumerated, say
 from raftviz.raft.server import Candidate
@@ -63,6 +65,7 @@ class RunOutcome:
         self.moment = moment = cursor.moment
         results.read(moment.count)
         self.name, self.results = name, results
+        self.writes = results.writes.counts(moment.time_us)
         self._own_events = range(shared, moment.count)
         self.harms = [] if moment.secrecy.hides_harm else harmful(cursor.violations)
         self.hosts = hosts_at(moment)
@@ -85,7 +88,7 @@ class RunOutcome:
     def _read_clients(self) -> None:
         commands = {entry.command for entry in self.committed}
         seats = {ticket.result for ticket in self.tickets.values()}
-        for client in self.moment.state.clients.values():
+        for client in self.moment.state.own_clients.values():
             name = self.moment.naming.name(client.id)
             if self._is_served(client):
                 self.clients[name] = _SERVED
@@ -102,10 +105,17 @@ class RunOutcome:
                 )
         self.clients |= dict.fromkeys(self.tickets, _TICKET)
 
+    @property
+    def has_regular_writer(self) -> bool:
+        """Whether a client writes regularly. The sentence tells how long single requests wait in other words."""
+        return any(client.every_us for client in self.moment.state.clients.values())
+
     def _is_served(self, client: Client) -> bool:
         """Return whether a client writes regularly and no response is overdue."""
         waited_us = self.moment.time_us - client.operation.invoked_us if client.operation else 0
-        is_overdue = waited_us >= self.moment.history.settings.client_timeout_us
+        is_overdue = waited_us >= client_timeout_us(
+            self.moment.history.settings, self.moment.network
+        )
         return bool(client.every_us and client.answered) and not is_overdue
 
     def since_fork(self, majorities: Mapping[_Key, Majority]) -> dict[_Key, frozenset[int]]:
@@ -129,7 +139,7 @@ class RunOutcome:
 
     def longest_wait(self) -> Measured:
         """Return the longest wait since the fork in µs, which may be for a response that's still missing."""
-        clients, now_us = self.moment.state.clients.values(), self.moment.time_us
+        clients, now_us = self.moment.state.own_clients.values(), self.moment.time_us
         open_us = (now_us - it.operation.invoked_us for it in clients if it.operation)
         return max(
             *map(Measured, self.waits_us()),
@@ -193,8 +203,8 @@ def outcome_sentence(
 ) -> str:
     """Return a sentence that says how two runs differ.
 
-    It names a violation if there is one. Otherwise, it compares leaders and tickets, and tells
-    what differed on the way, or else majorities and single servers.
+    It names a violation if there is one. Otherwise, it compares the writes, leaders and tickets,
+    and tells what differed on the way, or else majorities and single servers.
     ``original`` is the index of the run from which the other run forked, or None. Clients that
     exist only in this run get a separate sentence. The run with the index ``changed`` is told first.
     """
@@ -220,7 +230,33 @@ def outcome_sentence(
         apart = dict.fromkeys(sorted(lone), asks)
     order = -1 if changed else 1
     sentence = _harmless_sentence(outcomes[::order], names[::order], fork_us, apart.keys())
-    return " ".join([sentence, *(f"{clause}." for clause in _grouped(apart))])
+    writes = _writes_sentences(outcomes[::order], names[::order], fork_us)
+    return " ".join([*writes, sentence, *(f"{clause}." for clause in _grouped(apart))])
+
+
+def _writes_sentences(
+    outcomes: Sequence[RunOutcome], names: Sequence[str], fork_us: int
+) -> Iterator[str]:
+    """Yield the counts under a load and the longest stalls. Without a load, only a notable new stall is told."""
+    if any(it.moment.secrecy.hides_clients for it in outcomes):
+        return
+    stalls = [it.writes.stall for it in outcomes]
+    if any(it.writes.has_load for it in outcomes):
+        clauses = [
+            f"{counts_words(it.writes)}; the longest stall is {stall_words(it.writes.stall)}"
+            for it in outcomes
+        ]
+        yield (
+            f"In both runs, {clauses[0]}."
+            if clauses[0] == clauses[1]
+            else f"In {_each(names, clauses)}."
+        )
+    elif stalls[0] != stalls[1] and any(
+        it.has_regular_writer and stall.end_us > fork_us and is_stall_notable(stall, it.moment)
+        for it, stall in zip(outcomes, stalls, strict=True)
+    ):
+        one, other = map(stall_words, stalls)
+        yield f"The longest stall is {one} in {names[0]} and {other} in {names[1]}."
 
 
 def _harmless_sentence(
@@ -253,7 +289,8 @@ def _harmless_sentence(
         return f"{replaced}{f'. Also, {rest}' if rest else ''}."
     if rest:
         return f"Either way, {same}, but {rest}."
-    return f"Either way, {same}." if apart else f"So far, the outcome is the same: {same}."
+    is_partial = apart or any(it.writes.has_load for it in outcomes)
+    return f"Either way, {same}." if is_partial else f"So far, the outcome is the same: {same}."
 
 
 def _listed(parts: Iterable[str]) -> str:

@@ -41,7 +41,9 @@ def first_subject(questions: list[WhyQuestion]) -> Subject:
 
 def _waiting_client(moment: Moment) -> PickedClient:
     """Return a client that waits. Prefer one whose response was lost, because a caption can omit the others."""
-    waiting = [client for client in moment.state.clients.values() if why_waiting(moment, client)]
+    waiting = [
+        client for client in moment.state.own_clients.values() if why_waiting(moment, client)
+    ]
     lost = [client for client in waiting if why_waiting(moment, client) == RESPONSE_LOST]
     return PickedClient((lost or waiting)[0].id)
 

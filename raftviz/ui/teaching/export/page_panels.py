@@ -19,7 +19,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.ui.base.theme.chart_style import Style
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.time_axis import TimeScale
-from raftviz.ui.panels.clients.layout import chart, operation_words
+from raftviz.ui.panels.clients.layout import chart, load_rows_of, operation_words
 from raftviz.ui.panels.clients.model import Operations
 from raftviz.ui.panels.clients.painter import Rows, paint_chart
 from raftviz.ui.panels.selection.inspection import shown_inspection
@@ -81,10 +81,13 @@ class PagePanels:
     def _bars(self, operations: Operations, moment: Moment) -> Tree:
         style, now_us, naming = self._charts.style, moment.time_us, moment.naming
         recent, clients = operations.all[-_RECENT_OPERATIONS:], operations.clients
-        first_us = recent[0].call_us if recent else now_us
+        first_us = recent[0].call_us if recent else 0 if operations.writes.has_load else now_us
         # The room on the right is for the words of the last bar.
         span_us = (1.2 * (now_us - first_us) // _SPAN_US + 1) * _SPAN_US
-        wide, high = _WIDTH - style.gutter, 10 + _ROW_PX * max(1, len(clients)) + style.axis
+        wide, high = (
+            _WIDTH - style.gutter,
+            10 + _ROW_PX * max(1, len(clients) + len(load_rows_of(operations))) + style.axis,
+        )
         scale = TimeScale(max(0, first_us - span_us / 50), span_us / wide, wide)
         layout, box = chart(operations, scale, clients, now_us), Box(0, 0, _WIDTH, high)
 

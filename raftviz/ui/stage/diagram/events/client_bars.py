@@ -80,7 +80,7 @@ def main_clients(scope: DiagramScope, numbers: Sequence[int]) -> Iterator[int]:
             found.append(request.command.client)
         elif address := _repeating_client(record):
             found.append(address)
-    for client in filter(None, map(end.state.clients.get, found)):
+    for client in filter(None, map(end.state.own_clients.get, found)):
         if not client.every_us or scope.harm.receipts:
             yield client.id
 
@@ -102,7 +102,7 @@ def _repeating_client(record: Record) -> int:
 
 def _open_commands(end: Moment, count: int) -> list[Command]:
     """Return the requests that have no answer after ``count`` events."""
-    clients = (end.history.part_at(end.branch, client, count) for client in end.state.clients)
+    clients = (end.history.part_at(end.branch, client, count) for client in end.state.own_clients)
     return [it.operation.command for it in clients if isinstance(it, Client) and it.operation]
 
 
@@ -125,7 +125,7 @@ def _requests(scope: DiagramScope, first: int) -> dict[Command, _Request]:
 
 def _client_events(scope: DiagramScope, first: int) -> Iterator[int]:
     """Yield the events of all clients from ``first`` on, also those that a diagram does not read."""
-    for client in scope.end.state.clients:
+    for client in scope.end.state.own_clients:
         number = scope.end.branch.last_change(client, scope.end.count)
         while number is not None and number >= first:
             yield number
