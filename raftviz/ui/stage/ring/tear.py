@@ -76,7 +76,7 @@ def _areas(
     reach: float,
     font: float,
     clients: tuple[Point, ...],
-    taken: tuple[Box, ...],
+    taken: tuple[Box, ...] = (),
 ) -> tuple[SideArea, ...]:
     """Return an area for each run of neighbors. Only a planned side has several, and one has its words."""
     firsts = [at for at, owner in enumerate(owners) if owner != owners[at - 1]]
