@@ -9,7 +9,9 @@ import attrs
 
 from raftviz.api.errors import Error, as_error
 from raftviz.core.scenario.cluster_grammar import SETTINGS, read_settings, read_variant
-from raftviz.core.scenario.tokens import Token, TokenStream
+from raftviz.core.scenario.site_grammar import read_round_trip, read_site
+from raftviz.core.scenario.tokens import Token, TokenStream, tokenize
+from raftviz.core.sim.links.sites import Sites
 from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.system.input_errors import ScriptError, check_name
 
@@ -28,7 +30,9 @@ def settings_of(
     words = []
     with as_error(ValueError):
         for key, value in keywords.items():
-            check_name("setting", key, (*fields, "servers", "variants", "title"))
+            check_name(
+                "setting", key, (*fields, "servers", "variants", "title", "sites", "round_trips")
+            )
             words.append(f"{key}={_text(value, 'ms' if fields[key].endswith('_us') else '')}")
     try:
         settings = read_settings(_line(*words), Token("cluster", 0), settings)
@@ -43,6 +47,36 @@ def settings_of(
                 warnings.warn(doubt.cause, stacklevel=3)
             settings = attrs.evolve(settings, variants=enabled)
     return settings
+
+
+def with_sites(
+    settings: Settings, sites: Mapping[str, str], round_trips: Mapping[tuple[str, str], float]
+) -> Settings:
+    """Return the settings with these sites. Raises Error."""
+    if not (isinstance(sites, Mapping) and isinstance(round_trips, Mapping)):
+        raise Error("sites and round_trips must be dictionaries, as in sites={'Oslo': 'S1 S2'}")
+    found = settings.sites
+    with as_error(ScriptError):
+        for site, residents in sites.items():
+            words = tokenize(text_of(residents, "a site's servers, such as 'S1 S2'"), 0)
+            found = read_site(_site_line(settings.servers, found, [site], words))
+        for pair, time_ms in round_trips.items():
+            if not (isinstance(pair, tuple) and len(pair) == 2 and found):
+                raise Error(
+                    f"expected two of the sites, such as ('Oslo', 'Rome'), but found {pair!r}"
+                )
+            words = [Token(_text(time_ms, "ms"), 0)]
+            found = read_round_trip(_site_line(settings.servers, found, pair, words))
+    if fault := found.fault(settings.servers):
+        raise Error(fault)
+    return attrs.evolve(settings, sites=found)
+
+
+def _site_line(servers: int, sites: Sites, names: Iterable[str], rest: list[Token]) -> TokenStream:
+    quoted = [Token(text_of(name, "a site's name"), 0, quoted=True) for name in names]
+    line = TokenStream([*quoted, *rest], 0, 0, servers)
+    line.sites = sites
+    return line
 
 
 def number_of(name: str, value: int, low: int, high: int) -> int:

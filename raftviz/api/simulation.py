@@ -31,6 +31,7 @@ from raftviz.api.results import (
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import parse_scenario, read_statements
+from raftviz.core.scenario.site_grammar import distance_warning
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.session.session import RECORDING, Session
 from raftviz.core.sim.actions.targets import leader_of
@@ -54,7 +55,8 @@ class Simulation:
 
     ``settings`` are those of the ``cluster`` line of a scenario, such as ``seed=7``, ``pre_vote=True``,
     ``election_timeout=(150, 300)`` or ``loss=0.1``. Times are in ms. ``variants`` are the names of the bugs to
-    enable, or conditions such as ``"wins: votes >= 3"``. All methods raise ``raftviz.Error`` after a mistake.
+    enable, or conditions such as ``"wins: votes >= 3"``. ``sites`` and ``round_trips`` look like
+    ``{"Oslo": "S1 S2", "Rome": "S3"}`` and ``{("Oslo", "Rome"): 30}``. All methods raise ``raftviz.Error`` after a mistake.
     """
 
     def __init__(
@@ -63,10 +65,13 @@ class Simulation:
         *,
         variants: str | Iterable[str] = (),
         title: str = "",
+        sites: Mapping[str, str] | None = None,
+        round_trips: Mapping[tuple[str, str], float] | None = None,
         **settings: SettingValue,
     ) -> None:
         cluster = arguments.settings_of(servers, variants, settings)
-        if warning := heartbeat_warning(cluster, cluster.network):
+        cluster = arguments.with_sites(cluster, sites or {}, round_trips or {})
+        if warning := heartbeat_warning(cluster, cluster.network) or distance_warning(cluster):
             warnings.warn(warning, stacklevel=2)
         self._use(Session.of_settings(cluster, arguments.text_of(title, "a title")))
 

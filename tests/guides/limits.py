@@ -25,6 +25,9 @@ LIMITS = {
             "characters",
         ),
         "maximum number of servers": ("core.sim.settings.MAX_SERVERS", ""),
+        "maximum number of sites": ("core.sim.links.sites.MOST_SITES", ""),
+        "maximum length of a site's name": ("core.sim.links.sites.LONGEST_SITE_NAME", "characters"),
+        "longest round trip between two sites": ("core.sim.links.sites.LONGEST_ROUND_TRIP_US", "s"),
         "maximum number of events in all branches": ("core.scenario.runner.MAX_EVENTS", ""),
         "cluster size above which that event limit is halved": (
             "core.scenario.runner.LARGE_CLUSTER",

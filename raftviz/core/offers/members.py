@@ -111,5 +111,13 @@ def creation(moment: Moment, last: int) -> tuple[acts.Action, ...]:
     new, leader = {*range(len(moment.servers) + 1, last + 1)}, asked_leader(moment.state, None).id
     groups = (group | new if leader in group else group for group in moment.network.groups)
     sides = tuple(tuple(sorted(group)) for group in groups)
-    starts = (acts.CreateServer(),) * len(new)
-    return (*starts, acts.Partition(sides)) if sides and new else starts
+    starts: list[acts.Action] = []
+    sites = moment.network.sites
+    for server in sorted(new):
+        starts.append(acts.CreateServer())
+        home = sites.site_of(server)
+        if moment.network.are_apart(home, sites.site_of(leader)):
+            home = sites.site_of(leader)
+            starts.append(acts.Place(server, home))
+        sites = sites.with_server_in(server, home)
+    return (*starts, acts.Partition(sides)) if sides and new else tuple(starts)

@@ -115,7 +115,6 @@ def _is_reliable(world: World, client: Address, server: int) -> bool:
 def _search_us(world: World) -> int:
     """Return the longest time until a client's request has reached each server."""
     settings, network = world.current_settings, world.network
-    latency_us = max(quality.latency_us[1] for quality in (network.quality, *network.own_qualities))
     timeouts = _TIMEOUTS_PER_SERVER * len(world.hosts) + 2  # The first server is also asked twice.
-    delays_us = 2 * (REORDER_FACTOR + 2) * latency_us
+    delays_us = 2 * (REORDER_FACTOR + 2) * network.longest_latency_us
     return timeouts * (settings.client_timeout_us + RETRY_DELAY_US) + delays_us

@@ -27,6 +27,7 @@ from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Branch
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.partition import can_lead
+from raftviz.core.sim.links.sites import NO_SITES
 from raftviz.core.sim.proven_rules import checked_quorums
 from raftviz.core.sim.server_settings import settings_of
 from raftviz.core.sim.units import NEVER
@@ -80,7 +81,8 @@ def check_liveness(world: World, election_timeouts: int = ELECTION_TIMEOUTS) -> 
     that could win may start an election, the cluster is not checked.
     """
     running = [host.id for host in world.hosts.values() if host.is_up]
-    began, is_unusual = len(world.branch) - 1, bool(setting_repairs(world))
+    # No repair brings sites closer, and their round trips can be too long for any leader to stay.
+    began, is_unusual = len(world.branch) - 1, bool(setting_repairs(world) or world.network.sites)
     events = _UNUSUAL_EVENTS if is_unusual else NEVER
     missing = _wait_for_progress(world, running, election_timeouts, events)
     if missing is None or (
@@ -133,10 +135,11 @@ def _wait_for_progress(
 
 
 def _with_usual_settings(world: World) -> World:
-    """Return a copy of the cluster with usual settings, on a branch that is not part of the history."""
+    """Return a copy of the cluster with usual settings and no sites, on a branch that is not part of the history."""
     history, count = world.history, len(world.branch)
     aside = Branch(len(history.branches), "usual settings", world.branch, count, world.time_us)
     state = history.state_at(world.branch, count, world.time_us)
+    state = attrs.evolve(state, network=attrs.evolve(state.network, sites=NO_SITES))
     cluster = attrs.evolve(world.settings.cluster, rules=world.cluster.rules)
     copy = World(history, aside, state, cluster, None)
     for act in (*setting_repairs(copy), *latency_repairs(copy)):

@@ -30,9 +30,7 @@ def max_election_us(world: World) -> int:
     messages and disk writes are slow, split votes are frequent, so more elections are expected.
     """
     servers = settings_in_force(world)
-    latencies = (world.network.quality, *world.network.own_qualities)
-    latency_us = max(quality.latency_us[1] for quality in latencies)
-    round_us = 2 * (max(own.disk_us[1] for own in servers) + latency_us)
+    round_us = 2 * (max(own.disk_us[1] for own in servers) + world.network.longest_latency_us)
     return max(max(_elections_us(own, round_us), round_us + own.apply_us) for own in servers)
 
 

@@ -201,10 +201,14 @@ def decode_network(before: Network, value: Json, context: DecodeContext) -> Netw
     """Read the new state of the network from JSON data. Missing fields are the same as in ``before``."""
     values = {name: getattr(before, name) for name in NETWORK}
     data = convert.read_fields(NETWORK, valid.mapping(value), before, context)
+    values |= data
+    sites = values["sites"]
+    if strangers := sorted(values["isolated"].difference(sites.names)):
+        raise InvalidValue(sites.unknown_text(strangers[0]), "isolated")
+    if any(server > len(context.names.servers) for site in sites for server in site.servers):
+        raise InvalidValue("a site has a server that the recording doesn't list", "sites")
     unknown = before.unknown - data.keys()
-    if unknown:
-        return PartlyKnownNetwork(**values | data, unknown=unknown)
-    return Network(**values | data)
+    return PartlyKnownNetwork(**values, unknown=unknown) if unknown else Network(**values)
 
 
 # Create the states before the first event of a recording

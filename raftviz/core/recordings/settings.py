@@ -177,4 +177,7 @@ def decode_settings(value: Json, servers: int) -> tuple[Settings, frozenset[str]
         "sites": SITES,
     }
     data = convert.read_fields(table, mapping(value), None, _NO_CONTEXT)
-    return Settings(servers=servers, **data), SETTINGS - data.keys()
+    settings = Settings(servers=servers, **data)
+    if fault := settings.sites.fault(servers):
+        raise InvalidValue(fault, "sites")
+    return settings, SETTINGS - data.keys()

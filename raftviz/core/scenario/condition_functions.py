@@ -48,7 +48,7 @@ def _holders(cache: BranchStatisticsCache, scene: StateView, command: Value) -> 
 
 def _act_times(cache: BranchStatisticsCache, scene: StateView, word: Value) -> list[int]:
     """Return the times at which an action was performed. ``word`` is its first word, such as ``crash``."""
-    return cache.statistics(scene).acts.get(BY_WORD[str(word)], [])
+    return cache.statistics(scene).acts.get(str(word), [])
 
 
 def _was_done(cache: BranchStatisticsCache, scene: StateView, word: Value) -> Value:

@@ -17,6 +17,7 @@ import attrs
 from raftviz.compat.scenario_notes import with_caption
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.action_grammar import read_act
+from raftviz.core.scenario.site_grammar import distance_warning
 from raftviz.core.scenario.statement_grammar import NOTE_PLACE, STATEMENTS, ScenarioDraft
 from raftviz.core.scenario.tokens import COMMAND_ENDS, MAX_LINE, Token, TokenStream, tokenize
 from raftviz.core.scenario.variant_codes import variants_in
@@ -150,6 +151,8 @@ class ScenarioParser:
             raise ScriptError(_CLUSTER_FIRST, end.number, 1)
         if fault := draft.settings.sites.fault(draft.settings.servers):
             raise ScriptError(fault, draft.last_site_line, 1)
+        if warning := distance_warning(draft.settings):
+            draft.warnings.append(syntax_tree.ScenarioWarning(draft.last_site_line, warning))
         if draft.look is not None:
             if not self._draft.has_ended:
                 raise end.error(END_IS_MISSING)

@@ -14,7 +14,8 @@ from raftviz.core.sim.links.sites import (
     round_trip_fault,
     site_text,
 )
-from raftviz.core.sim.units import duration_text
+from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import duration_text, ms_words, span_words
 from raftviz.raft.addresses import Address, standard_name
 from raftviz.system.input_errors import did_you_mean
 
@@ -51,7 +52,7 @@ def _read_resident(line: TokenStream, site: str) -> Address:
         line.at -= 1
         return int(line.any_server())
     hint = did_you_mean(word.text, [_OTHER_CLIENTS])
-    if not hint and word is line.words[2] and word.text.isalpha():
+    if not hint and line.words[line.at - 2].text == site and word.text.isalpha():
         hint = f'. Put a name with spaces in quotation marks, as in "{site} {word.text}".'
     message = (
         f"expected a server such as “S3”, a client such as “C1”, or “clients”, but found {word}"
@@ -72,6 +73,18 @@ def read_round_trip(line: TokenStream) -> Sites:
     if any({known.one, known.other} == {one, other} for known in sites.round_trips):
         raise line.error(f"an earlier line sets the round trip between {one} and {other}", first)
     return sites.with_round_trip(one, other, trip.time_us)
+
+
+def distance_warning(settings: Settings) -> str:
+    """Return a sentence if two sites are closer than the servers inside a site, or an empty text."""
+    for trip in settings.sites.round_trips:
+        if trip.time_us < 2 * settings.latency_us[0]:
+            return (
+                f"The round trip between {trip.one} and {trip.other} ({ms_words(trip.time_us)}) is shorter than "
+                f"one inside a site, where “latency” is {span_words(settings.latency_us)} one way. Set a lower "
+                "latency, such as “latency=1ms”."
+            )
+    return ""
 
 
 def site_lines(sites: Sites) -> Iterator[str]:

@@ -172,6 +172,8 @@ def milestone_at(history: History, branch: Branch, number: int) -> Milestone | N
     event, found = record.event, None
     if type(event) is Lost:
         return _of_loss(branch, number, event)
+    if type(event) is ActionPerformed and branch.end_of_action(number + 1) > number + 1:
+        return None  # The last part tells the whole action.
     changes = {change.kind: change for change in changes_of(record, number)}
     if record.part < 0:
         found = _of_client(branch, number, changes)

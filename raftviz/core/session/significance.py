@@ -49,6 +49,8 @@ def ends_fine_step(moment: Moment) -> bool:
     last, branch = moment.last, moment.branch
     if last is None or moment.network.is_whiteboard:
         return is_step(moment)
+    if branch.end_of_action(moment.count) > moment.count:
+        return False
     if isinstance(last.event, ActionPerformed):
         # The next event of the same instant shows the effect of these actions.
         is_followed = moment.count < len(branch) and branch[moment.count].time_us == last.time_us
@@ -217,7 +219,7 @@ def _awaits_other_followers(moment: Moment) -> bool:
         return False
     if any(matters(sent, moment) for sent in record.flights):
         return False
-    latest_us = flight.sent_us + moment.network.quality.latency_us[1]
+    latest_us = flight.sent_us + moment.network.longest_usual_latency_us
     return any(
         (other.cause, other.message) == (flight.cause, flight.message)
         and other.lost_us is None

@@ -70,7 +70,8 @@ def is_step(moment: Moment) -> bool:
     if last is None or end_of_move(moment.branch, moment.count) == moment.count:
         return True
     if isinstance(last.event, ActionPerformed):
-        return not isinstance(last.event.act, Whiteboard)
+        is_whole = moment.branch.end_of_action(moment.count) == moment.count
+        return is_whole and not isinstance(last.event.act, Whiteboard)
     return isinstance(last.event, Delivered | Lost)
 
 

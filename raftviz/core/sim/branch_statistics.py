@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from raftviz.core.sim.actions.action import Action
+from raftviz.core.sim.actions.sites import EachServerAction, Place
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Branch, History, Record
@@ -67,7 +67,7 @@ class BranchStatistics:
         """How often a client has sent the request that was answered last."""
         self.lost_commands: set[Command] = set()
         """The acknowledged commands that no disk contains now."""
-        self.acts: dict[type[Action], list[int]] = {}
+        self.acts: dict[str, list[int]] = {}
         """For each type of action, the times at which it was performed with an effect."""
         for server, host in _before(scene.hosts, self.branch, self.since, count).items():
             self.highest_term = max(self.highest_term, host.server.current_term)
@@ -82,7 +82,7 @@ class BranchStatistics:
         for name, values in vars(self).items():
             if isinstance(values, dict | set | list):
                 setattr(other, name, values.copy())
-        other.acts = {kind: [*times] for kind, times in self.acts.items()}
+        other.acts = {word: [*times] for word, times in self.acts.items()}
         other.branch = branch
         return other
 
@@ -94,8 +94,8 @@ class BranchStatistics:
 
     def _read(self, record: Record) -> None:
         event, before, after = record.event, record.before, record.after
-        if isinstance(event, ActionPerformed) and not event.note:
-            self.acts.setdefault(type(event.act), []).append(record.time_us)
+        if isinstance(event, ActionPerformed) and _is_counted(event):
+            self.acts.setdefault(event.act.word, []).append(record.time_us)
         if isinstance(event, Delivered) and event.flight.source > 0 and event.flight.target > 0:
             self.connected_servers |= {int(event.flight.source), int(event.flight.target)}
             self.refusals[event.flight.source] += 1 if record.has(REFUSE_VOTE_LOG_BEHIND) else 0
@@ -323,3 +323,10 @@ def _before(hosts: Mapping[int, Host], branch: Branch, since: int, count: int) -
 def is_leading(host: Host) -> bool:
     """Return whether a server is running and is a leader."""
     return host.is_up and isinstance(host.server.role, Leader)
+
+
+def _is_counted(event: ActionPerformed) -> bool:
+    """Return whether conditions count an action. A site's crash counts once for each server."""
+    if event.is_part:
+        return not isinstance(event.act, Place)  # A new server hasn't moved.
+    return not event.note and not isinstance(event.act, EachServerAction)

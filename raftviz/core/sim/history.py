@@ -400,6 +400,17 @@ class Branch:
                     return
                 yield branch.fork + local
 
+    def act_and_part_numbers(self, first: int, count: int) -> Iterator[int]:
+        """Like ``act_numbers``, but also yield the parts of actions, such as each crash in a site."""
+        for number in self.act_numbers(first, count):
+            yield from reversed(range(number, min(count, self.end_of_action(number + 1))))
+
+    def end_of_action(self, count: int) -> int:
+        """Return ``count``, or the count after the action's last part if it's in the middle of an action."""
+        while count < len(self) and self[count].is_part:
+            count += 1
+        return count
+
     def parts(self, count: int) -> set[Address]:
         """Return the addresses of the hosts and clients that the first ``count`` events changed.
 

@@ -61,6 +61,7 @@ def continuing_history(moment: Moment) -> History:
         recorded.members,
         options=_without_clock(network.current_options(recorded.options)),
         variants=network.variants,
+        sites=network.sites.with_size(recorded.servers),
         start={server: _stored(host) for server, host in moment.state.hosts.items()},
     )
     hosts = {
@@ -75,6 +76,7 @@ def continuing_history(moment: Moment) -> History:
         settings.network,
         cuts=network.cuts,
         groups=network.groups,
+        isolated=network.isolated,
         server_variants=network.server_variants,
         is_overruled=network.is_overruled,
     )

@@ -73,10 +73,12 @@ def with_timers(settings: Settings, own: ServerSettings) -> Settings:
 
 
 def current_settings(settings: Settings, network: Network) -> Settings:
-    """Return ``settings`` with the timers, options and link quality that actions have set for the whole cluster."""
+    """Return ``settings`` with the timers, options, sites and link quality that actions have set for the whole cluster."""
     usual = settings_of(settings, network)
     quality = attrs.asdict(network.quality, recurse=False)
-    return attrs.evolve(with_timers(settings, usual), options=usual.options, **quality)
+    return attrs.evolve(
+        with_timers(settings, usual), options=usual.options, sites=network.sites, **quality
+    )
 
 
 def client_timeout_us(settings: Settings, network: Network) -> int:
@@ -253,6 +255,8 @@ def broadcast_warning(settings: Settings, network: Network, server: int) -> str:
     others = (other for other in range(1, settings.servers + 1) if other != server)
     links += [network.quality_of(server, other) for other in others]
     latency_us = max(quality.latency_us[1] for quality in (network.quality, *links))
+    if not server:
+        latency_us = max(latency_us, network.longest_usual_latency_us)
     broadcast_us = 2 * latency_us + own.disk_us[1]
     timeout_us = own.real_us(own.election_timeout_us[0])
     if BROADCASTS_PER_TIMEOUT * broadcast_us <= timeout_us:

@@ -17,6 +17,7 @@ _TOLERATED = frozenset({
     acts.Crash, acts.Restart, acts.Timeout, acts.Pause, acts.Resume, acts.SendBatch, acts.Compact,
     acts.Request, acts.SetRequests, acts.Wake, acts.Reseed, acts.RedrawTimer,
     acts.Partition, acts.Heal, acts.Cut, acts.Restore,
+    acts.Isolate, acts.CrashSite, acts.RestartSite, acts.IsolateSite, acts.Place,
     acts.SetLoss, acts.SetDuplication, acts.SetReorder, acts.SetLatency,
     acts.Drop, acts.Duplicate, acts.Delay, acts.Deliver, acts.Hold, acts.Release,
 })  # fmt: skip
@@ -29,7 +30,7 @@ def longest_silence_us(moment: Moment) -> int | None:
     Return None if a leader could be replaced, or if a property could be violated.
     """
     history, network = moment.history, moment.state.network
-    settings, qualities = history.settings, (network.quality, *network.own_qualities)
+    settings, qualities = history.settings, network.all_qualities
     is_plain = not (
         history.needs_own_rules or settings.variants or settings.start or settings.drift
     )

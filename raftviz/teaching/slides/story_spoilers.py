@@ -7,7 +7,7 @@ from raftviz.core.session.moves import last_move
 from raftviz.core.session.session import Session
 from raftviz.core.session.significance import after_main_event
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.actions.types import Partition
+from raftviz.core.sim.actions.types import SplitAction
 from raftviz.core.sim.decisions import decision as d
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
@@ -75,7 +75,7 @@ def _gives_away(step: Moment, milestones: Milestones, question: Question) -> boo
     if Kind.VIOLATION in kinds:  # Its sentence can name any rule.
         return True
     event = step.branch[first].event
-    if isinstance(event, ActionPerformed) and isinstance(event.act, Partition):
+    if isinstance(event, ActionPerformed) and isinstance(event.act, SplitAction):
         return can_depend_on_majority(question)
     if isinstance(question, DecisionQuestion) and question.decision:
         return bool(kinds & _TELLING_KINDS[question.decision.name])

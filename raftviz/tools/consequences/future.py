@@ -106,7 +106,7 @@ class Future(BackgroundRun):
             self.scenes = (*self.scenes[:-1], last)
             return
         disk_us = settings_of(world.settings, world.network).disk_us
-        trip_us = 2 * (world.network.quality.latency_us[1] + disk_us[1])
+        trip_us = 2 * (world.network.longest_usual_latency_us + disk_us[1])
         self.run(world.time_us + _ROUND_TRIPS * trip_us, is_quiet)
 
     def play(self, act: Action) -> None:

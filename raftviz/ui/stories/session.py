@@ -124,7 +124,7 @@ class ContinuationSession(Session):
         length_s = moving_s + max(_RESULT_S, words * _WORD_S)
         counts = [*range(count, end.count + 1), end.count]
         times = [time_us, *map(end.branch.time_at, counts[1:-1]), end.time_us]
-        longest_us = self.history.network_at(end.branch, count).quality.latency_us[1]
+        longest_us = self.history.network_at(end.branch, count).longest_usual_latency_us
         gaps = (min(later - earlier, longest_us) for earlier, later in pairwise(times))
         passed = [*accumulate(gaps, initial=0.0)]
         for events, at_us, part in zip(counts, times, passed, strict=True):

@@ -16,6 +16,7 @@ from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import LONGEST_SETTING_US, SHORTEST_TIMER_US
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.raft.variants import VARIANTS
+from tests.core.sim.placements import TWO_SITES, sites_of
 from tests.core.sim.worlds import HEAD, played
 
 SERVERS = 9
@@ -43,6 +44,8 @@ STRATEGIES: dict[tuple[object, ...], st.SearchStrategy[object]] = {
     (Target,): targets,
     (fields.Targets,): st.lists(targets, min_size=1, max_size=9, unique=True).map(tuple),
     (fields.Receivers,): st.lists(targets, min_size=1, max_size=9, unique=True).map(tuple),
+    (fields.SiteName,): lines,
+    (fields.WholeSite,): lines,
     (fields.Flag,): st.booleans(),
     (fields.Switch,): st.booleans(),
     (fields.LastIndex,): st.integers(0, 1000),
@@ -115,16 +118,18 @@ def test_each_parsed_probability_has_an_exact_text(part: int) -> None:
 
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)
 def test_the_example_of_each_action_is_valid(kind: type[Action]) -> None:
-    assert isinstance(act_from_text(example_of(kind), 5), kind)
+    assert isinstance(act_from_text(example_of(kind), 5, sites=sites_of(TWO_SITES)), kind)
 
 
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)
 def test_the_example_of_each_action_can_be_played(kind: type[Action]) -> None:
-    played(f"cluster 5\nuntil leader\n{example_of(kind)}\nrun 1s\n")
+    played(f"{TWO_SITES}until leader\n{example_of(kind)}\nrun 1s\n")
 
 
 def test_the_examples_of_all_other_lines_form_a_valid_scenario() -> None:
-    parse_scenario("\n".join((HEAD.rstrip(), *(form.example for form in STATEMENTS.values()))))
+    lines = [form.example for form in STATEMENTS.values()]
+    lines.insert(lines.index(STATEMENTS["site"].example), "site Rome S3 S4 S5")
+    parse_scenario("\n".join((HEAD.rstrip(), *lines)))
 
 
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)

@@ -106,7 +106,7 @@ def test_a_new_server_has_the_links_that_it_would_have_had_from_the_start(action
 
 def test_a_slow_server_keeps_its_badge_when_the_cluster_grows() -> None:
     session = played("cluster 1; latency 80ms for S1; new-server; new-server; run 1ms")
-    assert badges_at(session.moment) == {1: ("latency 80 ms",), 2: (), 3: ()}
+    assert badges_at(session.moment) == {1: ("80 ms one way",), 2: (), 3: ()}
 
 
 @pytest.mark.parametrize(("setting", "latency_ms"), [("on", 80), ("off", 10)])

@@ -56,7 +56,8 @@ def led_by(leader: int = 1, servers: int = 5, **changes: Any) -> World:
 
 def do(world: World, *lines: str) -> Record:
     """Perform actions at the current time. Return the record of the last action."""
-    records = [perform(world, act_from_text(line, world.settings.servers)) for line in lines]
+    servers, sites = world.settings.servers, world.network.sites
+    records = [perform(world, act_from_text(line, servers, sites=sites)) for line in lines]
     return records[-1]
 
 

@@ -57,14 +57,28 @@ def blame_for_link(past: RunPast, link: Link) -> Blame:
     seeks_cut, seeks_partition = link in network.cuts, _is_parted(network, link)
     changes = past.index.facts.backwards("network", past.moment.count)
     for number, _ in changes if network.is_cut(*link) else ():
-        old, new = _networks(past.record(number))
+        old, _ = _networks(past.record(number))
         if seeks_cut and link not in old.cuts:
             oldest, seeks_cut = number, False
-        if seeks_partition and old.groups != new.groups:
+        if seeks_partition and _begins_parting(past.record(number), link):
             oldest, seeks_partition = number, False
         if not (seeks_cut or seeks_partition):
             break
     return (oldest,) if oldest >= 0 and action_of(past.record(oldest)) else ()
+
+
+def _begins_parting(record: Record, link: Link) -> bool:
+    """Return whether a change of the network answers for a link that it leaves parted."""
+    old, _ = _networks(record)
+    is_new = not _is_parted(old, link)
+    return is_new or (min(link) > 0 and _replaces_partition(record))
+
+
+def _replaces_partition(record: Record) -> bool:
+    """Return whether an event ends the previous partition. An isolation or a move only adds to it."""
+    old, new = _networks(record)
+    adds = isinstance(action_of(record), acts.Isolate | acts.IsolateSite | acts.Place)
+    return old.groups != new.groups and not adds
 
 
 def blame_for_wait(past: RunPast, flight: Flight, due_us: int) -> Blame:
@@ -98,16 +112,20 @@ def end_of(past: RunPast, action: int) -> int:
             if record.after.is_up or not is_stop
             else past.first_after(("status", record.part), action)
         )
-    if not isinstance(action_of(record), acts.Cut | acts.Partition):
+    act = action_of(record)
+    if not isinstance(act, acts.Cut | acts.SplitAction):
         return -1
     old, new = _networks(record)
     changes = past.index.facts.forwards("network", action + 1, past.moment.count)
     for number, _ in changes:
         _, later = _networks(past.record(number))
-        if new.cuts == old.cuts:
-            if later.groups != new.groups:
-                return number
-        elif later.cuts.isdisjoint(new.cuts - old.cuts):
+        if isinstance(act, acts.IsolateSite):
+            has_ended = act.site not in later.isolated
+        elif new.cuts == old.cuts:
+            has_ended = _replaces_partition(past.record(number))
+        else:
+            has_ended = later.cuts.isdisjoint(new.cuts - old.cuts)
+        if has_ended:
             return number
     return -1
 
@@ -149,6 +167,9 @@ _CRASH, _MOVE, _ACTION = "crash", "move", "action"
 
 _NOUNS: dict[type, str] = {
     acts.Partition: "partition",
+    acts.Isolate: "partition",
+    acts.IsolateSite: "isolation",
+    acts.Place: "“Move” action",
     acts.Cut: "“Cut” action",
     acts.Drop: "“Drop” action",
     acts.Hold: "“Hold” action",
@@ -219,6 +240,8 @@ def _noun(past: RunPast, action: int) -> tuple[str, str, Text]:
             source, target = map(mention, links[0])
             arrow = "↔" if links[1:] else "→"
             return noun, "", say("on {a} {arrow} {b}", a=source, arrow=arrow, b=target)
+    if isinstance(act, acts.IsolateSite):
+        return noun, " of", act.site
     if isinstance(after, Host) and noun != _MOVE:
         if isinstance(record.before, Host) and record.before.status is not after.status:
             noun = {Status.CRASHED: _CRASH, Status.PAUSED: "pause"}.get(after.status, noun)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from heapq import merge
-from itertools import islice, permutations
+from itertools import islice, permutations, product
 from typing import Self
 
 import attrs
@@ -97,6 +97,9 @@ def _possible_losses(past: RunPast, fault: int, end: int) -> Iterable[tuple[int,
         return facts.forwards(("lost by", "crashed", record.part), fault, end)
     old, new = past.network_after(fault - 1), past.network_after(fault)
     links = {link for link in permutations(past.moment.servers, 2) if new.is_cut(*link)}
+    if new.isolated:
+        ends = product(past.moment.servers, past.moment.state.clients)
+        links |= {link for pair in ends for link in (pair, pair[::-1]) if new.is_cut(*link)}
     if isinstance(act, acts.Cut):
         links &= new.cuts - old.cuts
     return merge(*(facts.forwards(("lost", *link), fault, end) for link in links))

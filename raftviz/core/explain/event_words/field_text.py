@@ -95,7 +95,7 @@ def _quality_words(quality: LinkQuality) -> str:
     )
     latency = f"{low:g}" if low == high else f"{low:g}–{high:g}"
     return ", ".join(
-        [f"latency {latency} ms", *(f"{word} {rate:.0%}" for word, rate in rates if rate)]
+        [f"one-way latency {latency} ms", *(f"{word} {rate:.0%}" for word, rate in rates if rate)]
     )
 
 

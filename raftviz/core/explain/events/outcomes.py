@@ -28,6 +28,7 @@ from raftviz.core.explain.event_words.entry_words import distinct_entries_words
 from raftviz.core.explain.event_words.event_text import event_sentence
 from raftviz.core.explain.event_words.retry_text import client_retry_sentence, retry_sentence
 from raftviz.core.explain.event_words.sent_requests import announced_commit
+from raftviz.core.explain.event_words.site_text import site_sentence
 from raftviz.core.explain.events.facts import fact_sentence
 from raftviz.core.explain.events.milestone_text import band_sentence, milestone_words
 from raftviz.core.explain.events.subject import MISTAKE
@@ -320,6 +321,8 @@ def milestone_headline(moment: Moment, milestone: Milestone | None) -> Headline:
 def event_headline(moment: Moment) -> Headline:
     """Return the sentence about the reasons of the last event before a moment."""
     record = moment.branch[moment.count - 1]
+    if of_site := site_sentence(moment.branch, moment.count - 1, moment.naming):
+        return Headline(of_site, "")
     parted = record.find(PARTITION)
     if parted and "exception" not in parted.values and (sentence := _changed_quorums(moment)):
         return Headline(

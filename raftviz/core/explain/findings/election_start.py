@@ -54,7 +54,9 @@ def election_start(moment: Moment, win: int) -> Cursor:
     term = winner.server.current_term
     won = Moment(moment.history, branch, win + 1, branch[win].time_us)
     campaign = _first_count(won, winner.id, lambda server: server.current_term == term)
-    actions = (n for n in branch.act_numbers(0, min(campaign, win)) if _can_decide(branch[n]))
+    actions = (
+        n for n in branch.act_and_part_numbers(0, min(campaign, win)) if _can_decide(branch[n])
+    )
     count = next(actions, -1) + 1
     number = branch.last_change(winner.id, campaign)
     while number is not None and number >= count:

@@ -214,7 +214,7 @@ def milestone_line(
     )
     if line := words.with_reason if has_reason else words.sentence:
         return line
-    if milestone.kind is not MilestoneKind.ACTION:
+    if milestone.kind is not MilestoneKind.ACTION or record.is_part:
         return event_headline(moment_after(moment, milestone.number + 1)).phrase
     if isinstance(event, ActionPerformed) and not (isinstance(after, Host) or record.has(DECIDED)):
         return act_sentence(event, record.part, naming=naming)

@@ -180,7 +180,9 @@ class _StoryTeller:
             yield self._bad_luck(
                 EventClause(group, "the network cuts {me} off from all the other servers")
             )
-        elif isinstance(act, acts.Partition | acts.Duplicate | acts.Delay):
+        elif isinstance(
+            act, acts.SplitAction | acts.EachServerAction | acts.Duplicate | acts.Delay
+        ):
             yield finished(
                 say("we {act}", act=event_words(ActionPerformed(act), 0, naming=before.naming))
             )

@@ -37,7 +37,7 @@ from raftviz.raft.sentences import NOTHING_SAID, Idea, Phrase, enumerated, needi
 from raftviz.raft.server import Follower
 from raftviz.system.plurals import counted
 
-_FAULTS = acts.Drop, acts.Hold, acts.Cut, acts.Partition, acts.Crash, acts.Tear, acts.Pause
+_FAULTS = acts.Drop, acts.Hold, acts.Cut, acts.SplitAction, acts.Crash, acts.Tear, acts.Pause
 
 _MOST_ACTIONS, _MOST_QUESTIONS, _LISTED = 500, 20, 2
 _MOST_KINDS, _MOST_STEPS, _MOST_EFFECTS = 2, 3, 6
@@ -68,7 +68,7 @@ _COPY = _MessageNoun("log update")
 
 def questions(past: RunPast) -> Iterable[WhyQuestion]:
     """Yield a question for each of the latest faults."""
-    actions = islice(past.moment.branch.act_numbers(0, past.moment.count), _MOST_ACTIONS)
+    actions = islice(past.moment.branch.act_and_part_numbers(0, past.moment.count), _MOST_ACTIONS)
     faults = (number for number in actions if _is_fault(past, number))
     for place, number in enumerate(islice(faults, _MOST_QUESTIONS)):
         group = QuestionGroup.FAULT if place < _LISTED else QuestionGroup.ON_REQUEST
@@ -296,7 +296,9 @@ def _why_unused(fault: PastFault) -> Phrase:
     ]
     followers = {host.id for host in steady if isinstance(host.server.role, Follower)}
     down = {host.id for host in steady if host.status is Status.CRASHED}
-    if not links:
+    if not links and isinstance(action_of(past.record(fault.number)), acts.IsolateSite):
+        template = "It didn't separate any servers that could still reach each other."
+    elif not links:
         template = "These links were already blocked."
     elif past.network_after(fault.number).is_whiteboard:
         template = "On the whiteboard, messages are only sent in moves, and a move can't use a blocked link."

@@ -97,7 +97,9 @@ def with_other_actions(fault: PastFault, blames: list[Blame]) -> tuple[Text, Bla
     others = tuple(action for action in blamed_by(blames) if action != fault.number)
     kinds = [type(action_of(fault.past.record(action))) for action in (fault.number, *others)]
     # Without their times, two partitions or two drops would have the same words.
-    is_ambiguous = kinds.count(acts.Partition) > 1 or kinds.count(acts.Drop) > 1
+    is_ambiguous = (
+        kinds.count(acts.Partition) + kinds.count(acts.Isolate) > 1 or kinds.count(acts.Drop) > 1
+    )
     words = action_words(fault.past, *others, has_times=is_ambiguous)
     return Phrase((" (partly because of ", words, ")")) if others else "", others
 

@@ -208,7 +208,7 @@ def _next_win(fault: PastFault, silence: _Silence) -> int:
     """Return the event in which a server won an election as a result of the timeout after ``silence``, or -1."""
     # After another action, only the election that this timeout began is certainly an effect of the fault.
     past, term = fault.past, silence.host.server.current_term + 1
-    actions = past.moment.branch.act_numbers(silence.end, past.moment.count)
+    actions = past.moment.branch.act_and_part_numbers(silence.end, past.moment.count)
     limit = min(
         (at for at in actions if past.record(at).part >= 0 and at != fault.end), default=NEVER
     )

@@ -57,12 +57,13 @@ def setting_lines(moment: Moment) -> list[str]:
     lines = [f"Servers: {naming.names(frozenset(moment.servers))}."]
     if len(members) < len(moment.servers):
         lines.append(f"Initial members: {naming.names(frozenset(members))}.")
+    inside = " inside a site" if network.sites else ""
     timing = {
         "election_timeout_us": f"Election timeout: {span_words(own.election_timeout_us)}.",
         "heartbeat_us": f"Heartbeat interval: {ms_words(own.heartbeat_us)}.",
         "disk_us": f"Disk write: {span_words(own.disk_us)}.",
         "client_timeout_us": f"Client timeout: {ms_words(client_timeout_us(settings, network))}.",
-        "latency_us": f"Network (including clients): {value_words('quality', network.quality, naming)}.",
+        "latency_us": f"Network{inside} (including clients): {value_words('quality', network.quality, naming)}.",
     }
     lines += (
         line for name, line in timing.items() if name not in untold and not network.is_whiteboard
@@ -177,6 +178,11 @@ def _log_words(log: Log, naming: Naming) -> str:
 
 def _network_lines(moment: Moment) -> Iterator[str]:
     network, naming = moment.network, moment.naming
+    for site in network.sites:
+        state = ", isolated with its clients" if site.name in network.isolated else ""
+        yield f"Servers in the site {site.name}{state}: {naming.names(site.servers)}."
+    for trip in network.sites.round_trips:
+        yield f"Round trip between {trip.one} and {trip.other}: {ms_words(trip.time_us)}."
     if network.groups:
         yield f"Partition: {value_words('groups', network.groups, naming)}."
     targets: dict[int, set[int]] = {}

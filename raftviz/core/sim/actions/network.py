@@ -265,7 +265,7 @@ class SetLatency(NetworkAction):
     server: Target | None = attrs.field(default=None, metadata=FOR)
 
     word = "latency"
-    phrase = "set the latency{link} to {latency_us}{server}"
+    phrase = "set the one-way latency{link} to {latency_us}{server}"
     activity = "change the latency"
 
     def _network_after(self, context: ActionContext) -> Network:

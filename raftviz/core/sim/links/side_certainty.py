@@ -120,7 +120,7 @@ def _has_suitable_timing(settings: Settings, network: Network, running: Sequence
     """Return whether heartbeats and votes arrive within an election timeout, and split votes end (§5.6)."""
     servers = [host.id for host in running]
     links = [network.quality]
-    if network.own_qualities and len(servers) > 1:
+    if (network.own_qualities or network.sites) and len(servers) > 1:
         links = [network.quality_of(*link) for link in permutations(servers, 2)]
     distinct = {server if server in network.overrides else 0 for server in servers}
     timers = [settings_of(settings, network, server) for server in distinct]

@@ -19,7 +19,7 @@ _SETTINGS = (
 
 _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
     "crash-leader": (),
-    "partition": (acts.Partition,),
+    "partition": (acts.SplitAction,),
     "heal": (acts.Heal,),
     "type-request": (acts.Request,),
     "read-from": (),
@@ -53,7 +53,7 @@ _RARE_OFFERS: dict[str, tuple[type[acts.Action], ...]] = {
 """The buttons of a selected server that only some steps need, and their actions."""
 
 _CARD_CONTROLS: dict[CardControl, tuple[type[acts.Action], ...]] = {
-    "crash": (acts.Crash, acts.Restart, acts.Tear),
+    "crash": (acts.Crash, acts.Restart, acts.Tear, acts.EachServerAction),
     "timeout": (acts.Timeout, acts.Elect, acts.ReachVoters),
     "copy": (acts.Copy,),
     "write": (acts.Request,),

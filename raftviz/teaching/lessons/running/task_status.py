@@ -1,7 +1,6 @@
 """Say how much of a task's time limit has passed."""
 
 from raftviz.core.session.session import Session
-from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.units import ms_text
 from raftviz.teaching.lessons.model.blocks import Task
@@ -20,10 +19,6 @@ def stopwatch_text(step: StepProgress, at: int, session: Session) -> str:
             continue
         for record in end.branch.acts(step.student_start.count, end.count):
             event, word = record.event, limit.arguments[0]
-            if (
-                isinstance(event, ActionPerformed)
-                and type(event.act) is BY_WORD.get(word)
-                and not event.note
-            ):
+            if isinstance(event, ActionPerformed) and event.act.word == word and not event.note:
                 return f"Time since the {word}: {ms_text(end.time_us - record.time_us, 0)} ms"
     return ""

@@ -32,7 +32,7 @@ def run_to(world: World, is_wanted: Callable[[Record], object]) -> Record | None
 
 def fresh_cluster(settings: Settings, servers: int, *, is_whiteboard: bool) -> Moment:
     """Return a cluster after its first election. All servers are members, and none has a bug."""
-    fresh = attrs.evolve(settings, servers=servers, members=0, start={}, variants=())
+    fresh = attrs.evolve(settings.with_size(servers), members=0, start={}, variants=())
     world = World.at(new_history(fresh))
     if is_whiteboard:
         play_move(world, acts.Whiteboard(is_on=True))

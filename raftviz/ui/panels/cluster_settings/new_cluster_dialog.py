@@ -123,7 +123,5 @@ class NewCluster(ScrollingDialog):
                 False  # If the field has its old value again, the next click works.
             )
             return
-        servers = servers or self._settings.servers
-        members = min(self._settings.members, servers)
         self.accept()
-        self._create_cluster(attrs.evolve(self._settings, servers=servers, members=members))
+        self._create_cluster(self._settings.with_size(servers or self._settings.servers))

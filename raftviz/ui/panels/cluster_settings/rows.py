@@ -120,7 +120,7 @@ ROWS = (
         _percent(0, 1, 2, 3, 5, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100), "%", setting="loss",
     ),
     SettingRow(
-        "Latency", "How long a message takes to arrive.",
+        "Latency", "How long a message takes one way. With sites, the value for all links applies inside each site.",
         "links", acts.SetLatency, lambda values: values.quality.latency_us,
         _durations(1, 1_000, has_zero=True), is_range=True, spread=1.5, setting="latency_us",
     ),

@@ -282,7 +282,7 @@ def _link_lines(network: Network, source: int, target: int, naming: Naming) -> I
         yield "latency unknown"
         return
     low, high = network.quality_of(source, target).latency_us
-    yield f"latency {low / 1000:g} to {high / 1000:g} ms"
+    yield f"one-way latency {low / 1000:g} to {high / 1000:g} ms"
     if loss := network.quality_of(source, target).loss:
         yield f"loses {loss:.0%} of messages"
 

@@ -87,7 +87,11 @@ class ClusterController:
         history = controller.session.history
         machine = history.settings.options.machine
         prompt = ActPrompt(
-            len(controller.session.moment.servers), machine, self._context.window, controller.naming
+            len(controller.session.moment.servers),
+            machine,
+            self._context.window,
+            controller.naming,
+            controller.session.moment.network.sites,
         )
         prompt.act_wanted.connect(self._perform_typed)
         self._context.open_dialog(prompt)

@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 from raftviz.core.scenario.action_grammar import act_from_text, usage_of
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.actions.types import BY_WORD
+from raftviz.core.sim.links.sites import NO_SITES, Sites
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_rules import without_control_characters
@@ -28,12 +29,14 @@ class ActPrompt(ScrollingDialog):
         machine: str,
         parent: QWidget | None = None,
         naming: Naming = STANDARD_NAMING,
+        sites: Sites = NO_SITES,
     ) -> None:
         """Create the field, which completes the names of actions, and the three labels below it."""
         super().__init__("Type an action", parent, width=560)
         self._servers = servers
         self._machine = machine
         self._naming = naming
+        self._sites = sites
         self.line = QLineEdit(placeholderText="crash leader", maxLength=500)
         self.line.setFont(mono_font(12))
         self.line.setAccessibleName("Action")
@@ -66,7 +69,7 @@ class ActPrompt(ScrollingDialog):
     def _try(self) -> None:
         try:
             text = without_control_characters(self.line.text())
-            act = act_from_text(text, self._servers, self._machine, self._naming)
+            act = act_from_text(text, self._servers, self._machine, self._naming, self._sites)
         except ScriptError as error:
             self._error.setText(as_sentence(error.message))
             self.line.setCursorPosition(max(0, error.column - 1))

@@ -113,7 +113,7 @@ def _is_bad_luck(act: acts.Action | None) -> bool:
         return act.is_on
     if isinstance(act, acts.ExchangeMove) and act.reach.mishap:
         return True
-    return isinstance(act, acts.Crash | acts.Timeout | acts.Elect | acts.Partition | acts.Drop)
+    return isinstance(act, acts.Crash | acts.Timeout | acts.Elect | acts.SplitAction | acts.Drop)
 
 
 def of_belief(

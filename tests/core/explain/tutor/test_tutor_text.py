@@ -38,7 +38,7 @@ def test_the_run_of_a_learner_fits(name):
         ),
         ("overtaken-booking", "If there's no response, Bob will retry in 103 ms."),
         ("split-votes", "In flight: a vote (term 4) from S3 to S1."),
-        ("slow-network", "468: Action: set the latency to 200–250 ms."),
+        ("slow-network", "468: Action: set the one-way latency to 200–250 ms."),
         (
             "slow-network",
             "S1 received a vote from S4. S1 was already in term 6, so it ignored a stale response from term 5",

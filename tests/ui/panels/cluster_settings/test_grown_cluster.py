@@ -17,7 +17,7 @@ def grown_from_one(action: str) -> Moment:
 
 
 def test_only_the_slow_server_has_a_badge() -> None:
-    assert badges_at(grown_from_one("latency 80ms for S1")) == {1: ("latency 80 ms",), 2: (), 3: ()}
+    assert badges_at(grown_from_one("latency 80ms for S1")) == {1: ("80 ms one way",), 2: (), 3: ()}
 
 
 def test_the_slider_shows_the_latency_to_new_servers() -> None:

@@ -53,7 +53,7 @@ def test_each_kind_of_action_has_a_name_or_draws_its_own_messages():
     ("script", "name"),
     [
         ("timeout S2", "forced timeout"),
-        ("latency 10ms..20ms", "set the latency to 10–20 ms"),
+        ("latency 10ms..20ms", "set the one-way latency to 10–20 ms"),
         ("request book Bob to S3 from C1 wait; wake C1 to S2", "Bob retries with S2"),
         ("fill-disk S3", "fill S3's disk"),
         (f"{_HEARTBEAT}; drop Heartbeat S1 -> S2", "dropped"),

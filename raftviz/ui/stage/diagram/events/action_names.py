@@ -28,7 +28,7 @@ _NAMED_BY_EFFECT = (
 )  # fmt: skip
 """A tile, a cross, a label or the arrows of a move already say what these actions are."""
 
-_LINK_CHANGES = acts.Partition, acts.Heal, acts.Cut, acts.Restore
+_LINK_CHANGES = acts.SplitAction, acts.Heal, acts.Cut, acts.Restore
 
 _STEPS_ON_WHITEBOARD = acts.Timeout, acts.Deliver, acts.Release, acts.FinishWrite
 """Without a clock, these are the only way in which anything happens."""

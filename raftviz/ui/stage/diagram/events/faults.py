@@ -36,7 +36,7 @@ def is_fault(record: Record) -> bool:
 
 def faults_in(end: Moment, events: range) -> set[int]:
     """Return the faults and healings among some events, without reading all of them."""
-    found = {*islice(end.branch.act_numbers(events.start, events.stop), _MOST_ACTIONS)}
+    found = {*islice(end.branch.act_and_part_numbers(events.start, events.stop), _MOST_ACTIONS)}
     for server in end.servers:
         found.update(status_change(end, server, events))
     return {number for number in found if is_fault(end.branch[number])}
@@ -68,11 +68,16 @@ def acting_faults(start: Moment, *, is_page: bool) -> EventMark | None:
     A page has no sentences, so it also names the partition, and the link settings that differ from the first ones.
     """
     network, first = start.network, start.history.network_at(start.branch, 0)
-    healed = attrs.evolve(network, cuts=frozenset(), groups=() if is_page else network.groups)
+    healed = attrs.evolve(network, cuts=frozenset())
+    if is_page:
+        healed = attrs.evolve(healed, groups=(), isolated=frozenset())
     faults = [*_changes(healed, network, start.naming)]
     if is_page and not start.secrecy.hides_conclusions:
         faults += _qualities(first.quality, network.quality)
-        own = {link: [*_qualities(network.quality, it)] for link, it in network.links.items()}
+        own = {
+            link: [*_qualities(network.usual_quality(*link), it)]
+            for link, it in network.links.items()
+        }
         for words in sorted({text for texts in own.values() for text in texts}):
             links = frozenset(link for link, texts in own.items() if words in texts)
             faults.append(f"{words} on {link_words(links, start.naming)}")
@@ -89,11 +94,17 @@ def _qualities(old: LinkQuality, new: LinkQuality) -> Iterator[str]:
         if share != before:
             yield f"{noun} {100 * share:g}%"
     if new.latency_us != old.latency_us:
-        yield f"latency {' to '.join(map(duration_words, dict.fromkeys(new.latency_us)))}"
+        yield f"one-way latency {' to '.join(map(duration_words, dict.fromkeys(new.latency_us)))}"
 
 
 def _changes(old: Network, new: Network, naming: Naming) -> Iterator[str]:
-    if old.groups != new.groups:
+    expected = old.groups
+    for site in sorted(new.isolated - old.isolated):
+        yield f"isolate {site}"
+        before = attrs.evolve(old, groups=expected)
+        expected = before.groups_apart(new.sites.servers_in(site), [*chain(*new.groups)])
+    is_told = new.isolated and {*expected} == {*new.groups}
+    if old.groups != new.groups and not is_told:
         sides = sorted(new.groups, key=len)[:-1]
         apart = " | ".join(_names(side, naming) for side in sides)
         yield f"partition: {apart}" if sides else "partition heals"

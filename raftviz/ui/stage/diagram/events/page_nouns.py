@@ -24,7 +24,7 @@ from raftviz.ui.stage.model.messages import shown_term
 _NounOrTerm = str | int
 """A term stays a number until the end, so that several in a row can become “terms 2–5”."""
 
-_NETWORK_ACTIONS = acts.Partition, acts.Heal, acts.Cut, acts.Restore
+_NETWORK_ACTIONS = acts.SplitAction, acts.Heal, acts.Cut, acts.Restore
 
 _FAULT_NOUNS = {
     Kind.CRASH: "crash", Kind.SHUTDOWN: "shutdown", Kind.RESTART: "restart", Kind.PAUSE: "pause",

@@ -159,7 +159,7 @@ def _at_once(moment: Moment, number: int) -> list[Record]:
     branch, told = moment.branch, moment.branch[number]
     if not isinstance(told.event, ActionPerformed):
         return [told]
-    actions = sorted(branch.act_numbers(branch.count_at(told.time_us - 1), number + 1))
+    actions = sorted(branch.act_and_part_numbers(branch.count_at(told.time_us - 1), number + 1))
     return [branch[at] for at in actions]
 
 
