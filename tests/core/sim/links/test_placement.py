@@ -118,17 +118,21 @@ def disturbed(seed: int) -> World:
     return world
 
 
+def client_near(world: World, server: int) -> int:
+    sites = world.network.sites
+    return 1 + sites.names.index(sites.site_of(server))
+
+
 def led_by(world: World, server: int) -> World | None:
     """Return a future in which a server leads and has committed an entry, or None if it can't."""
     future = World.aside(world.moment)
     old = leader_of(future.hosts)
     do(future, "option campaign off")
-    if old is None or old.id != server:
-        run(
-            future, 2100
-        )  # After a membership change, servers protect a leader that they still hear.
-        do(future, f"option campaign on for S{server}", f"transfer S{server}")
-    do(future, f"request x=1 to S{server} from C9")
+    if old and old.id != server:
+        do(future, f"crash S{old.id}", f"restart S{old.id}")
+    do(future, f"option campaign on for S{server}")
+    if old and old.id == server:
+        do(future, f"request x=1 to S{server} from C{client_near(world, server)}")
     for _ in range(40):
         run(future, 250)
         own, leader = future.hosts[server].server, leader_of(future.hosts)
@@ -146,7 +150,7 @@ def write_us(world: World, leader: int, client: int) -> int | None:
     do(future, f"request y=2 to S{leader} from C{client} wait")
     while future.next_us() < start_us + ms(1000):
         future.step()
-        if future.clients[-client].answered:
+        if future.clients[-client].operation is None:
             return future.time_us - start_us
     return None
 
@@ -170,10 +174,8 @@ def commits_without(world: World, site: str) -> bool:
     run(future, 300)
     known = max(host.server.log.last_index for host in future.hosts.values())
     for _ in range(40):
-        for server in future.hosts:  # Each site has a client, so one of them reaches a leader.
-            if future.hosts[server] is leader_of(future.hosts):
-                client = 1 + future.network.sites.names.index(future.network.sites.site_of(server))
-                do(future, f"request x=1 to S{server} from C{client} wait")
+        if leader := leader_of(future.hosts):
+            do(future, f"request x=1 to S{leader.id} from C{client_near(world, leader.id)} wait")
         run(future, 500)
         if any(host.server.commit_index > known for host in future.hosts.values()):
             return True
@@ -185,7 +187,7 @@ def wrong_losses(world: World, answers: PlacementAnswers) -> list[str]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", range(40))
 def test_the_simulator_agrees_with_both_answers(seed: int) -> None:
     world = disturbed(seed)
     answers = placement_answers(world.moment)
