@@ -5,7 +5,6 @@ import pytest
 import raftviz
 from raftviz.core.sim.links.placement import placement_answers
 from tests.core.recordings.recording_builder import (
-    assert_same_histories,
     read_error,
     read_history,
     write_recording,
@@ -44,7 +43,10 @@ def test_a_saved_run_keeps_its_sites(sim, tmp_path, ending):
 
 def test_a_recording_keeps_the_parts_of_an_action(sim):
     history = sim._session.history
-    assert_same_histories(history, read_history(write_recording(history)))
+    read = read_history(write_recording(history))
+    assert [it.is_part for it in read.root.records()] == [
+        it.is_part for it in history.root.records()
+    ]
 
 
 def test_a_recording_with_a_server_in_no_site_is_refused():

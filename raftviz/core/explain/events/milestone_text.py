@@ -57,7 +57,7 @@ def band_sentence(milestone: Milestone, moment: Moment) -> Text:
     record = moment.branch[milestone.number]
     event = record.event
     match milestone.kind:
-        case MilestoneKind.ACTION if record.has(RESTART):
+        case MilestoneKind.ACTION if record.has(RESTART) and not record.is_part:
             return _restart(milestone.number, moment)
         case MilestoneKind.ACTION if isinstance(event, ActionPerformed) and isinstance(
             event.act, Wipe

@@ -212,7 +212,8 @@ def milestone_line(
     has_reason = milestone.kind in (MilestoneKind.LOG_BEHIND, MilestoneKind.STEP_DOWN) or (
         is_wave and milestone.kind is MilestoneKind.COMMIT
     )
-    if line := words.with_reason if has_reason else words.sentence:
+    line = words.with_reason if has_reason else words.sentence
+    if line and not record.is_part:
         return line
     if milestone.kind is not MilestoneKind.ACTION or record.is_part:
         return event_headline(moment_after(moment, milestone.number + 1)).phrase
