@@ -24,7 +24,7 @@ TEACH, CLASSES, MORE = "teach", "classes", "more"
 ENTRANCES = {
     EXPLORE: Entrance(
         "Explore",
-        "Scenarios, the whiteboard, and the paper's figures",
+        "Scenarios, data centers, and the whiteboard",
         {"Experiments": ("try-a-setting", "election-timeouts", "find", "new-live")},
     ),
     TEACH: Entrance(

@@ -61,8 +61,14 @@ def job_sheet(
     sheet = HomeSheet(id_, entrance.title, entrance.about, wanted, up)
     if id_ == EXPLORE:
         sizes = [_cluster_tile(size, start_cluster) for size in _SIZES]
+        place = partial(wanted.command.emit, "sites")
+        sites = Tile(
+            "sites", "Several sites", "Place servers in data centers, zones, or regions.", place
+        )
         other = command_tile(context.actions["new"], wanted, is_large=True)
-        sheet.add_section("Start a cluster", [*sizes, other], narrowest=215, most=4)
+        sheet.add_section(
+            "Start a cluster", [*sizes, sites.arrange_below(), other], narrowest=170, most=5
+        )
         sheet.main_button = sizes[_SIZES.index(5)]
         boards = [
             command_tile(context.actions["new-whiteboard"], wanted, is_large=True),

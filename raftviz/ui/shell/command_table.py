@@ -13,6 +13,7 @@ from raftviz.ui.panels.compare import commands as compare
 from raftviz.ui.panels.history import branch_commands as branches
 from raftviz.ui.panels.rules import commands as rules
 from raftviz.ui.panels.selection import commands as selection
+from raftviz.ui.panels.sites import commands as sites
 from raftviz.ui.panels.why import commands as why
 from raftviz.ui.shell import undo_commands as edit
 from raftviz.ui.shell import view_commands as view
@@ -54,6 +55,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
     *cluster.COMMANDS,
     *decisions.COMMANDS,
     *cluster_settings.COMMANDS,
+    *sites.COMMANDS,
     *live.COMMANDS,
     *rules.COMMANDS,
     *cluster.DISK_COMMANDS,

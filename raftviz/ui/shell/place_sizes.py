@@ -35,7 +35,7 @@ class _ColumnWidth(NamedTuple):
 _NARROW_COLUMN = _ColumnWidth(least_px=276, share=0.2, most_px=370)
 _WIDE_COLUMN = _ColumnWidth(least_px=340, share=0.3, most_px=560)
 _TRACE_COLUMN = _ColumnWidth(least_px=340, share=0.29, most_px=430)
-_NARROW_PLACES = frozenset({Place.SELECTION, Place.HISTORY})
+_NARROW_PLACES = frozenset({Place.SELECTION, Place.HISTORY, Place.SITES})
 _MOST_NARROW_GROWTH = 1.6
 """The narrow column widens with the text only up to this factor, so that the cards can grow, too."""
 _MOST_COLUMN_SHARE = 0.4

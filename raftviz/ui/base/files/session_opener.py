@@ -131,38 +131,58 @@ class SessionOpener(QObject):
     def resize_cluster(self) -> None:
         """Ask for a number of servers, and start over with the settings of the displayed cluster."""
         session = self._controller.session
-        if session.spoilers.is_prepared or session.is_recording:
+        if not self._shows_own_run:
             self.new_cluster(on_whiteboard=session.is_on_whiteboard)
             return
         self._controller.pause()
-        create = (
-            self.new_whiteboard
-            if session.is_on_whiteboard
-            else partial(self._start_like, session.moment)
-        )
+        create = self.new_whiteboard if session.is_on_whiteboard else self._start_own
         self.settings_wanted.emit(_settings_at(session.moment), create)
 
     def restart_with(self, options: Mapping[str, Any], status: str) -> None:
         """Start over with other values of these options. A run that the user has set up keeps its other settings."""
         session = self._controller.session
-        is_own = not (session.spoilers.is_prepared or session.is_recording)
-        settings = _settings_at(session.moment) if is_own else self._settings or FIRST_CLUSTER
+        settings = self.own_settings
         settings = attrs.evolve(settings, options=attrs.evolve(settings.options, **options))
         if session.is_on_whiteboard:
             self.new_whiteboard(settings)
-        elif is_own:
-            self._start_like(session.moment, settings, status)
         else:
-            self.play(Session.of_settings(settings), status)
+            self.play(self.own_session(settings), status)
 
-    def _start_like(self, moment: Moment, settings: Settings, status: str = "") -> None:
-        """Start a cluster, and give it the two settings of a moment that only actions can set."""
-        usual, session = settings_of(settings, moment.network), Session.of_settings(settings)
+    @property
+    def _shows_own_run(self) -> bool:
+        session = self._controller.session
+        return not (session.spoilers.is_prepared or session.is_recording)
+
+    @property
+    def own_settings(self) -> Settings:
+        """The settings of the displayed cluster if the user has set it up, or else those of a new one."""
+        if self._shows_own_run:
+            return _settings_at(self._controller.session.moment)
+        return self._settings or FIRST_CLUSTER
+
+    def own_session(self, settings: Settings) -> Session:
+        """Return a new run. It gets the two settings of the user's displayed run that only actions can set."""
+        session = Session.of_settings(settings)
+        if not self._shows_own_run:
+            return session
+        usual = settings_of(settings, self._controller.session.moment.network)
         if usual.apply_us:
             session.dispatch(SetApply(usual.apply_us))
         if usual.clock != 1:
             session.dispatch(SetClock(usual.clock))
-        self.play(session, status)
+        return session
+
+    def _start_own(self, settings: Settings) -> None:
+        self.play(self.own_session(settings))
+
+    def open_paused(self, session: Session, then: Then) -> None:
+        """Open a session at its displayed time, and call ``then``."""
+
+        def start() -> None:
+            self._controller.open(session)
+            then()
+
+        self._filing.keep_before(start)
 
     def _as_in_class(self, settings: Settings) -> Settings:
         """During a class, use no-op entries only if the slides do. Students may not know them."""

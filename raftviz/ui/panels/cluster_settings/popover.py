@@ -74,8 +74,9 @@ class SettingsPopover(QFrame):
         for name, option in self.form.options.items():
             option.chosen.connect(partial(self._set_option, name))
         self.new_cluster = option_button("New cluster…", context.actions["cluster-size"].trigger)
+        self.sites = option_button("Sites and round trips…", self._show_sites)
         page, area = QWidget(), WholeLinesArea()
-        column_layout(page, self.form, self.new_cluster, None, margins=(0, 0, 4, 0))
+        column_layout(page, self.form, self.sites, self.new_cluster, None, margins=(0, 0, 4, 0))
         area.setWidget(page)
         area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         column = column_layout(self, margins=(12, 8, 6, 8), spacing=6)
@@ -178,6 +179,10 @@ class SettingsPopover(QFrame):
             corner = focused.mapTo(self._context.window, focused.rect().topLeft())
             if focused.visibleRegion().translated(corner).intersects(self.geometry()):
                 self.close_wanted.emit()
+
+    def _show_sites(self) -> None:
+        self.close_wanted.emit()
+        self._context.actions["sites"].trigger()
 
     def _cancel(self) -> None:
         self.scope = None

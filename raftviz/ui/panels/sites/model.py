@@ -1,0 +1,113 @@
+"""The answers of *Sites* in words: what losing each site leaves, and how long a write takes."""
+
+from typing import NamedTuple
+
+from raftviz.core.offers.offer import Offer, offer_of
+from raftviz.core.offers.sites import site_offers
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.history import Moment
+from raftviz.core.sim.links.placement import LeaderPlace, SiteLoss, Span, placement_answers
+from raftviz.core.sim.units import in_ms, span_words
+from raftviz.raft.quorum import Configuration, is_quorum
+from raftviz.system.plurals import counted
+
+CUT_OFF, CANNOT_LEAD = "cut off", "can't lead"
+NO_MAJORITY = "The cluster can't commit with the current faults."
+NO_LEADER = "There's no leader right now. Press Play to watch the election."
+
+
+class LossRow(NamedTuple):
+    """Whether the cluster survives without a site, why, and what the user can do to this site."""
+
+    site: str
+    survives: bool
+    reason: str
+    offers: tuple[Offer, Offer]
+
+    @property
+    def verdict(self) -> str:
+        """The answer, with the site's name."""
+        return f"{'Survives' if self.survives else 'Stops'} without {self.site}"
+
+
+class LeaderRow(NamedTuple):
+    """The time of a write from each site with clients while the leader is in ``site``.
+
+    ``transfer`` moves the leader there, to the server ``heir``. A site that can't lead has no ``times``.
+    """
+
+    site: str
+    is_current: bool
+    times: tuple[str, ...]
+    about: str
+    heir: int
+    transfer: Offer | None
+
+
+class SitesReport(NamedTuple):
+    """All that the panel says about a moment. ``warning`` is empty if the cluster has a working leader."""
+
+    warning: str
+    losses: tuple[LossRow, ...]
+    client_sites: tuple[str, ...]
+    leaders: tuple[LeaderRow, ...]
+    assumptions: str
+
+
+def sites_report(moment: Moment) -> SitesReport:
+    """Return the answers for a cluster with sites."""
+    answers, sites, leader = (
+        placement_answers(moment),
+        moment.network.sites,
+        leader_of(moment.state.hosts),
+    )
+    # A leader that's cut off from the majority doesn't count.
+    current = next((it for it in answers.leaders if leader and leader.id in it.servers), None)
+    warning = "" if current else NO_LEADER
+    return SitesReport(
+        warning if answers.can_commit else NO_MAJORITY,
+        tuple(
+            LossRow(
+                it.site, it.survives, _reason(it, answers.members), site_offers(moment, it.site)
+            )
+            for it in answers.losses
+        ),
+        sites.client_sites,
+        tuple(_leader_row(moment, place, current) for place in answers.leaders),
+        " ".join(answers.assumptions),
+    )
+
+
+def _reason(loss: SiteLoss, members: Configuration) -> str:
+    total = len({*members.voters, *members.outgoing})
+    left = f"That leaves {len(loss.voters)} of {counted(total, 'voter')}"
+    majority = "an old and a new majority" if members.outgoing else "a majority"
+    if is_quorum(loss.voters, members):
+        return (
+            f"{left}, {majority}."
+            if loss.survives
+            else f"{left}, but none can lead enough of the others."
+        )
+    if loss.survives:
+        return f"{left}, which is enough under the changed rules."
+    return f"{left}, short of {majority}."
+
+
+def _leader_row(moment: Moment, place: LeaderPlace, current: LeaderPlace | None) -> LeaderRow:
+    if place.commit_us is None:
+        about = f"No server in {place.site} can lead a majority."
+        return LeaderRow(place.site, place is current, (), about, 0, None)
+    heir, transfer = place.servers[0], None
+    if current and place is not current:
+        names = "transfer", place.site, f"Move the leader to {place.site}"
+        transfer = offer_of(moment, names, acts.TransferLeadership(heir))
+    times = tuple(_time_text(span) if span else CUT_OFF for span in place.write_us.values())
+    about = f"A leader in {place.site} takes {span_words(place.commit_us)} to commit."
+    return LeaderRow(place.site, place is current, times, about, heir, transfer)
+
+
+def _time_text(span: Span) -> str:
+    """Return a time in ms without its unit. Only a short time has a decimal."""
+    decimals = 1 if in_ms(span[0]) < 10 else 0
+    return "–".join(dict.fromkeys(f"{round(in_ms(end), decimals):g}" for end in span))
