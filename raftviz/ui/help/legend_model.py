@@ -106,7 +106,9 @@ client:broken | Broken receipt or torn ticket | A red receipt or ticket: what th
     contradicts the other red symbols.
 client:waiting | Waiting | The client has sent this server a command and is waiting for the response. If the
     server has deleted the command, the client's name is crossed out. Clients can reach every side of a
-    partition.
+    partition, unless a site is isolated.
+client:load | Load | One figure stands for all of a load's clients in a site. It counts the writes that
+    succeeded (“ok”), failed, ended with an unknown result, or are still waiting.
 shape:ask | Write or read | A client sends a command to a server.
 shape:done | Response | The cluster has executed the command. For a read, the response includes the value.
 shape:hint | Not the leader | A response from a server that isn't the leader. If it knows who the leader is,
@@ -121,6 +123,9 @@ side | Partition | No message between servers can cross the tear, but one that's
     Its servers' cards have the same tint. “Still” and “yet” mean that a membership change is in progress
     and could change the answer. If raftviz isn't sure, for example because of slow links or a bug, a side
     only shows its size.
+site | Site | A gray area around the servers of one data center, zone, or region. Its name says if it has
+    crashed or is isolated, and its clients stand next to the name. The time between two sites is a round
+    trip: there and back.
 cut:both | Cut link | A break with two bars: every message on this link is lost.
 cut:one way | Link cut in one direction | An arrow that ends at two bars: messages going that way are lost.
     Messages going the other way still arrive.
@@ -318,7 +323,7 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         if link.is_faulty:
             yield f"{'cut' if link.kind == 'cut' else 'slow'}:{'one way' if link.one_way else 'both'}"
     yield from ("link:dotted" if is_dotted else "link" for _, is_dotted in picture.idle_links.lines)
-    parts = {"lane": picture.curves, "lost": picture.losses, "side": picture.sides}
+    parts = {"lane": picture.curves, "lost": picture.losses, "side": picture.sides, "site": picture.sites}
     yield from (
         kind
         for kind, signs in {**parts, "rules": picture.rules, "groups": picture.groups}.items()

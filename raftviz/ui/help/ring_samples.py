@@ -13,12 +13,14 @@ from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.message_symbols import SHAPES, Shape
 from raftviz.ui.stage.bug_badge import RulesMark
 from raftviz.ui.stage.model.clients import ClientState
+from raftviz.ui.stage.model.load_figures import LoadCounts
 from raftviz.ui.stage.model.sides import SideState
+from raftviz.ui.stage.model.sites import SiteFault
 from raftviz.ui.stage.model.tallies import Tally, TallyRow
 from raftviz.ui.stage.ring import symbol_data as symbols
 from raftviz.ui.stage.ring.group_areas import GroupArea, GroupsSign
 from raftviz.ui.stage.ring.layout import layout
-from raftviz.ui.stage.ring.layout_types import SideArea
+from raftviz.ui.stage.ring.layout_types import SideArea, SiteArea
 from raftviz.ui.stage.ring.link_curves import LinkCurve
 from raftviz.ui.stage.ring.message_data import (
     Dots,
@@ -131,6 +133,16 @@ _AREAS = tuple(
     for term, x in ((2, 26), (3, 90))
 )
 
+_LOAD = LoadCounts("", 12, 0, 0, 2)
+_PLATE = Box(64, _Y - 10, 48, 22)
+_SITE = symbols.SiteSign(
+    SiteArea("Oslo", (3,), ((28, _Y + 1),), _PLATE, _PLATE, _PLATE),
+    24,
+    _FONT,
+    SiteFault(is_crashed=False, is_isolated=False),
+    has_clients=False,
+)
+
 RING_SAMPLES: dict[str, ClusterPicture] = {
     "term": _cluster(
         servers=tuple(
@@ -156,6 +168,8 @@ RING_SAMPLES: dict[str, ClusterPicture] = {
     "client": _client(ClientState(-1, "C1", receipts=("ok: x=1",))),
     "client:broken": _client(ClientState(-1, "C1", receipts=("ok: x=1",), is_broken=True)),
     "client:waiting": _client(ClientState(-1, "C1", "x=1", "S3")),
+    "client:load": _client(ClientState(-1, _LOAD.title, load=_LOAD)),
+    "site": _cluster(sites=(_SITE,), servers=(_server(_SITE.area.spots[0][0]),)),
     "side": _cluster(sides=_SIDES),
     "groups": _cluster(
         groups=GroupsSign(_AREAS, (), _FONT, 19), servers=(_server(),), subjects=(PickedServer(3),)

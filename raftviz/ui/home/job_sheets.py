@@ -61,9 +61,9 @@ def job_sheet(
     sheet = HomeSheet(id_, entrance.title, entrance.about, wanted, up)
     if id_ == EXPLORE:
         sizes = [_cluster_tile(size, start_cluster) for size in _SIZES]
-        place = partial(wanted.command.emit, "sites")
+        place = partial(_show_sites, context, wanted, start_cluster)
         sites = Tile(
-            "sites", "Several sites", "Place servers in data centers, zones, or regions.", place
+            "sites", "Several sites", "Data centers, zones, or regions", place
         )
         other = command_tile(context.actions["new"], wanted, is_large=True)
         sheet.add_section(
@@ -84,6 +84,13 @@ def job_sheet(
             sheet.add_section(heading, [command_tile(action, wanted) for action in actions])
     sheet.column.addStretch(1)
     return sheet
+
+
+def _show_sites(context: AppContext, wanted: HomeRequests, start: Callable[[int], object]) -> None:
+    """Open *Sites* beside the user's own run. It would have no room in a lesson that's still open."""
+    if context.controller.session.spoilers.is_prepared:
+        start(5)
+    wanted.command.emit("sites")
 
 
 def _cluster_tile(size: int, start: Callable[[int], object]) -> Tile:

@@ -62,6 +62,13 @@ def ring(servers: int, term: int, first: symbols.BodyForm = "leader", crashed: i
     return draw
 
 
+def sites(theme: Theme, typeface: Typeface) -> Drawing:
+    """Draw five servers in three sites."""
+    for ends in ((60, 22), (93, 42)), ((80, 75), (40, 75)), ((27, 42), (27, 42.1)):
+        yield Figure(segment(*ends), round_stroke(blend(theme.floor, theme.muted, 0.22), 29))
+    yield from ring(5, 1)(theme, typeface)
+
+
 def logs(*rows: str, committed: int = 0) -> Motif:
     """Return the motif of three logs. Each row has a digit for the term of each entry."""
 
@@ -142,6 +149,7 @@ _TILES: Sequence[tuple[Motif, tuple[str, ...]]] = (
     (ring(3, 1), ("servers-3", "lesson", "class-of-45-minutes")),
     (ring(5, 2), ("servers-5", "raft-in-ten-minutes")),
     (ring(7, 3), ("servers-7",)),
+    (sites, ("sites",)),
     (ring(4, 4, "candidate"), ("new", "add-slide")),
     (ring(5, 2, crashed=1), ("replace-lost", "what-happened", "record-acts", "new-demo")),
     (ring(5, 0, "follower"), ("new-whiteboard", "new-plan")),
