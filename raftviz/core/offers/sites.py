@@ -27,7 +27,12 @@ def _reconnection(moment: Moment, site: str) -> Offer:
     """Return the offer to heal the network, after which only the other isolated sites are cut off again."""
     *after, last = acts.Heal(), *map(acts.IsolateSite, sorted(moment.network.isolated - {site}))
     offer = _site_offer(moment, "Reconnect", site, acts.Heal())
-    return attrs.evolve(offer, find_action=lambda: last, after=tuple(after))
+    network = moment.network
+    homes = {*map(network.sites.site_of, moment.servers)}
+    sides = {home if home in network.isolated else "" for home in homes}
+    has_other_cuts = network.cuts or len(network.groups) > len(sides)
+    title = f"{offer.title} and restore all other cut links" if has_other_cuts else offer.title
+    return attrs.evolve(offer, title=title, find_action=lambda: last, after=tuple(after))
 
 
 def place_offers(moment: Moment, server: int) -> Iterator[Offer]:

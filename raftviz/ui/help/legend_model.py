@@ -302,6 +302,8 @@ def client_kind(client: ClientState) -> str:
     """Return the id of the row that explains a client."""
     if client.is_broken:
         return "client:broken"
+    if client.load:
+        return "client:load"
     return "client:waiting" if client.command else "client"
 
 
@@ -323,7 +325,12 @@ def kinds_in(picture: ClusterPicture) -> Iterator[str]:
         if link.is_faulty:
             yield f"{'cut' if link.kind == 'cut' else 'slow'}:{'one way' if link.one_way else 'both'}"
     yield from ("link:dotted" if is_dotted else "link" for _, is_dotted in picture.idle_links.lines)
-    parts = {"lane": picture.curves, "lost": picture.losses, "side": picture.sides, "site": picture.sites}
+    parts = {
+        "lane": picture.curves,
+        "lost": picture.losses,
+        "side": picture.sides,
+        "site": picture.sites,
+    }
     yield from (
         kind
         for kind, signs in {**parts, "rules": picture.rules, "groups": picture.groups}.items()

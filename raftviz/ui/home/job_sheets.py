@@ -62,9 +62,7 @@ def job_sheet(
     if id_ == EXPLORE:
         sizes = [_cluster_tile(size, start_cluster) for size in _SIZES]
         place = partial(_show_sites, context, wanted, start_cluster)
-        sites = Tile(
-            "sites", "Several sites", "Data centers, zones, or regions", place
-        )
+        sites = Tile("sites", "Several sites", "Data centers, zones, or regions", place)
         other = command_tile(context.actions["new"], wanted, is_large=True)
         sheet.add_section(
             "Start a cluster", [*sizes, sites.arrange_below(), other], narrowest=170, most=5

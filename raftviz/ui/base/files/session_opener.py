@@ -73,7 +73,6 @@ def _settings_at(moment: Moment) -> Settings:
         current_settings(moment.grown_settings, moment.network),
         members=0,
         start={},
-        sites=moment.network.sites,
         variants=tuple(bug for bug in moment.network.variants if bug in moment.named_variants),
         requests_us=max((client.every_us for client in moment.state.clients.values()), default=0),
         load=moment.network.load.rate,

@@ -1,5 +1,6 @@
 """The two answers of *Sites*, with the buttons that act on a site or move the leader."""
 
+from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -28,12 +29,22 @@ _LONGEST_NAME = 11
 _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 
 
-def _show_offer(button: QPushButton, text: str, offer: Offer | None, about: str = "") -> None:
-    """Let a button show an offer. It's disabled without one, or if the offer isn't possible."""
-    button.setText(literal(text))
-    button.setEnabled(offer is not None and not offer.obstacle)
-    button.setAccessibleName(offer.title if offer else text)
-    button.setToolTip(f"{offer.title}. {about}".strip() if offer else about)
+def _button(run: Callable[[], object]) -> QPushButton:
+    """Return a small button that a click doesn't focus, so that Space still plays and pauses."""
+    button = option_button("", run)
+    button.setProperty("small", "true")
+    button.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+    return button
+
+
+def _show_offer(button: QPushButton, text: str, offer: Offer | None) -> None:
+    """Let a button show an offer. It's hidden without one, or if the offer isn't possible."""
+    button.setVisible(offer is not None and not offer.obstacle)
+    if offer:
+        button.setText(literal(text))
+        button.setObjectName(offer.id)
+        button.setAccessibleName(offer.title)
+        button.setToolTip(offer.title)
 
 
 class _LossLine(QWidget):
@@ -45,11 +56,9 @@ class _LossLine(QWidget):
         super().__init__()
         self._offers: tuple[Offer, ...] = ()
         self.verdict, self.reason = text_label(), text_label(tone="muted")
-        self.buttons = [option_button("", partial(self._choose, at)) for at in range(2)]
-        for button in self.buttons:
-            button.setProperty("small", "true")
-        self._lower = row_layout(None, (self.reason, 1), *self.buttons, spacing=3)
-        column_layout(self, self.verdict, self._lower, margins=0, spacing=0)
+        self.buttons = [_button(partial(self._choose, at)) for at in range(2)]
+        lower = row_layout(None, (self.reason, 1), *self.buttons, spacing=3)
+        column_layout(self, self.verdict, lower, margins=0, spacing=0)
 
     def show_row(self, row: LossRow) -> None:
         self._offers = row.offers
@@ -58,8 +67,6 @@ class _LossLine(QWidget):
         self.reason.setText(row.reason)
         for button, offer in zip(self.buttons, row.offers, strict=True):
             _show_offer(button, _VERBS[offer.id], offer)
-            button.setObjectName(offer.id)
-            button.setVisible(not offer.obstacle)
 
     def _choose(self, at: int) -> None:
         self.chosen.emit(self._offers[at])
@@ -80,7 +87,10 @@ class SiteAnswers(QWidget):
         for line in self.losses:
             line.chosen.connect(self.chosen)
         self._clients = [ElidedLabel() for _ in range(MOST_SITES)]
-        self.places = [option_button("", partial(self._choose, at)) for at in range(MOST_SITES)]
+        self.places = [_button(partial(self._choose, at)) for at in range(MOST_SITES)]
+        self._names = [text_label(wraps=False) for _ in self.places]
+        """These stand in for the buttons of the sites to which the leader can't move."""
+        self._hint = text_label("Click a site to move the leader there.", tone="muted")
         self.times = [[text_label(wraps=False) for _ in range(MOST_SITES)] for _ in self.places]
         self._grid = self._table()
         self._assumptions = text_label(tone="muted")
@@ -89,9 +99,9 @@ class SiteAnswers(QWidget):
             text_label("Does the cluster survive a site's loss?", bold=True),
             *self.losses,
             6,
-            text_label("Time from a client's write to its response, in ms", bold=True),
+            text_label("Write latency as a client sees it (ms)", bold=True),
             self._grid,
-            text_label("Click a site to move the leader there.", tone="muted"),
+            self._hint,
             self._assumptions,
             None,
             margins=0,
@@ -109,8 +119,8 @@ class SiteAnswers(QWidget):
             label.setAlignment(_RIGHT)
             grid.addWidget(label, 1, at)
         for row, (button, cells) in enumerate(zip(self.places, self.times, strict=True), 2):
-            button.setProperty("small", "true")
             grid.addWidget(button, row, 0)
+            grid.addWidget(self._names[row - 2], row, 0)
             for at, cell in enumerate(cells, 1):
                 cell.setAlignment(_RIGHT)
                 grid.addWidget(cell, row, at)
@@ -127,19 +137,20 @@ class SiteAnswers(QWidget):
             label.setToolTip(label.accessibleName())
             self._grid.setColumnStretch(at + 1, 1 if at < len(homes) else 0)
             self._show_leader(at, homes)
+        self._hint.setVisible(not all(button.isHidden() for button in self.places))
         self._assumptions.setText(report.assumptions)
 
     def _show_leader(self, at: int, homes: tuple[str, ...]) -> None:
         row = self._leaders[at] if at < len(self._leaders) else None
-        self.places[at].setVisible(row is not None)
+        name, button = elided(row.site, _LONGEST_NAME) if row else "", self.places[at]
+        _show_offer(button, name, row.transfer if row else None)
+        self._names[at].setVisible(row is not None and button.isHidden())
         for column, cell in enumerate(self.times[at]):
             cell.setVisible(row is not None and column < len(homes))
         if row is None:
             return
-        name = elided(row.site, _LONGEST_NAME)
-        _show_offer(
-            self.places[at], f"{name} (now)" if row.is_current else name, row.transfer, row.about
-        )
+        self._names[at].setText(f"{name} (now)" if row.is_current else name)
+        set_style_property(self._names[at], "tone", "accent" if row.is_current else None)
         times = row.times or ("–",) * len(homes)
         for cell, home, time in zip(self.times[at], homes, times, strict=False):
             cell.setText(time)

@@ -12,7 +12,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import CheckBox, option_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
-from raftviz.ui.base.widgets.layouts import PageArea, column_layout, order_focus, row_layout
+from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SelectingInput, SpinBox
 from raftviz.ui.panels.sites.draft import (
     PRESETS,
@@ -63,7 +63,6 @@ class SitesForm(QWidget):
         self.cancel = option_button("Cancel", self.cancelled.emit)
         foot = row_layout(None, (self.start, 1), self.cancel)
         column_layout(self, (self._area, 1), self.error, foot, margins=0, spacing=6)
-        order_focus(self)
         self.presets.activated.connect(self._show_preset)
         self.count.valueChanged.connect(self._show_used_fields)
 
@@ -72,6 +71,7 @@ class SitesForm(QWidget):
         field.setObjectName(id_)
         field.setAccessibleName(name)
         field.setStyleSheet("padding-top: 2px; padding-bottom: 2px")
+        field.textEdited.connect(self._show_matching_preset)
         if letters:
             field.setAlignment(Qt.AlignmentFlag.AlignRight)
             field.setFixedWidth(self.fontMetrics().horizontalAdvance("0" * letters) + 20)
@@ -89,6 +89,7 @@ class SitesForm(QWidget):
             clients.setAccessibleName(f"Site {at + 1} has clients")
             name.setText(f"Site {'ABCDE'[at]}")
             servers.setText("1")
+            clients.clicked.connect(self._show_matching_preset)
             name.textChanged.connect(self._name_pairs)
             grid.addWidget(name, at + 1, 0)
             grid.addWidget(servers, at + 1, 1)
@@ -153,8 +154,6 @@ class SitesForm(QWidget):
         self._load.setText(draft.load)
         self._deadline.setText(draft.deadline)
         self.count.setValue(len(sites))
-        preset = next((title for title, it in PRESETS.items() if it == draft.placement), "")
-        self.presets.setCurrentIndex(self.presets.findData(preset))
         self.error.hide()
         self._show_used_fields()
 
@@ -177,7 +176,13 @@ class SitesForm(QWidget):
         if placement := PRESETS.get(self.presets.currentData()):
             self.show_draft(self.draft._replace(placement=placement))
 
+    def _show_matching_preset(self) -> None:
+        placement = self.draft.placement
+        preset = next((title for title, it in PRESETS.items() if it == placement), "")
+        self.presets.setCurrentIndex(self.presets.findData(preset))
+
     def _show_used_fields(self) -> None:
+        self._show_matching_preset()
         count = self.count.value()
         for at, row in enumerate(self._rows):
             for widget in row:

@@ -81,17 +81,13 @@ def sites_report(moment: Moment) -> SitesReport:
 
 def _reason(loss: SiteLoss, members: Configuration) -> str:
     total = len({*members.voters, *members.outgoing})
-    left = f"That leaves {len(loss.voters)} of {counted(total, 'voter')}"
-    majority = "an old and a new majority" if members.outgoing else "a majority"
-    if is_quorum(loss.voters, members):
-        return (
-            f"{left}, {majority}."
-            if loss.survives
-            else f"{left}, but none can lead enough of the others."
-        )
-    if loss.survives:
-        return f"{left}, which is enough under the changed rules."
-    return f"{left}, short of {majority}."
+    left = f"{len(loss.voters)} of {counted(total, 'voter')} left"
+    if not is_quorum(loss.voters, members):
+        lack = "not both majorities" if members.outgoing else "not a majority"
+        return f"{left}: {'enough under the changed rules' if loss.survives else lack}"
+    if not loss.survives:
+        return f"{left}, but none can lead enough of the others"
+    return f"{left}: {'both majorities' if members.outgoing else 'a majority'}"
 
 
 def _leader_row(moment: Moment, place: LeaderPlace, current: LeaderPlace | None) -> LeaderRow:

@@ -59,7 +59,7 @@ class SitesView(View):
         foot = row_layout(None, (self.edit, 1), (self.outcomes, 1))
         # Below the answers, a warning moves no button.
         column_layout(self._results, (area, 1), self.warning, foot, margins=0, spacing=6)
-        column_layout(self, self.form, self._results, margins=0)
+        column_layout(self, self.form, self._results, margins=(6, 0, 0, 0))
         self.form.submitted.connect(self._start)
         self.form.cancelled.connect(partial(self._set_editing, is_editing=False))
         self.answers.chosen.connect(self._controller.actions.take)

@@ -85,7 +85,11 @@ def round_trip_list(
     items = [f"{trip.one}–{trip.other} {ms_words(trip.time_us)}" for trip in trips]
     lines = _wrapped([heading, *[f"{item}," for item in items[:-1]], items[-1]], room.w, font)
     is_wide = any(text_width(line, font) > room.w for line in lines)
-    if len({*times}) == 1 or is_wide or len(lines) * line_height(font) > _LIST_SHARE * room.h:
+    if (
+        (times[1:] and len({*times}) == 1)
+        or is_wide
+        or len(lines) * line_height(font) > _LIST_SHARE * room.h
+    ):
         lines = _wrapped([heading, span_words((min(times), max(times)))], room.w, font)
     high = len(lines) * line_height(font)
     box = room._replace(y=room.y + room.h - high, h=high)

@@ -27,13 +27,16 @@ _MOST_IN_ROW = 3
 _LEAST_HEIGHT, _NARROWEST_PLATE, _WIDEST_PLATE = 15, 3, 22
 """In text sizes: the lowest diagram that has plates, and the limits for the width of a plate."""
 
+_LOW = 24
+"""In text sizes: in a lower room, the clients stand beside their site's name, so that a plate is one line."""
+
 _PADDING = 3
 """The distance in pixels between the edge of a plate and its contents."""
 
 _INSETS, _NARROWEST_RING = (0, 1.5, 3), 14
 """In text sizes: how much room the ring may give to the round trips on each side, and the width that it keeps."""
 
-_RATIOS = 0.65, 1.8
+_RATIOS = 0.65, 2.2
 
 
 @lru_cache(maxsize=32)
@@ -107,7 +110,8 @@ def _row_height(sites: Sequence[SitePlace], font: float, room: Box) -> float:
     if not sites:
         return 0
     line = line_height(small_font(font))
-    clients = min(2 * line + 4, 0.11 * room.h) if any(site.has_clients for site in sites) else 0
+    has_line = room.h >= _LOW * font and any(site.has_clients for site in sites)
+    clients = min(2 * line + 4, 0.11 * room.h) if has_line else 0
     return round(line + clients + 2 * _PADDING)
 
 
@@ -169,6 +173,9 @@ def _plate(
     title = near(wide)._replace(y=cell.y + cell.h - high if is_above else cell.y, h=high)
     plate = near(max(wide, _WIDEST_PLATE * font)) if site.has_clients else title
     inner, line = plate.grown(-_PADDING, -_PADDING), line_height(font)
+    if site.has_clients and cell.h <= high:
+        title = plate._replace(w=min(wide, round(0.55 * plate.w)))
+        return plate, title, inner._replace(x=title.x + title.w, w=plate.w - title.w - _PADDING)
     return plate, title, inner._replace(y=inner.y if is_above else inner.y + line, h=inner.h - line)
 
 
