@@ -26,7 +26,7 @@ def wait_for_leader(session: Session, wanted: int = 0) -> bool:
     """
     settings = current_settings(session.history.settings, session.moment.network)
     rounds = 2 if wanted else _ROUNDS
-    round_us = settings.election_timeout_us[1] + 2 * settings.longest_latency_us
+    round_us = settings.election_timeout_us[1] + 2 * settings.network.longest_latency_us
     end_us = session.time_us + rounds * round_us
     for _ in range(_MOST_EVENTS):
         if session.next_us > end_us:
@@ -59,7 +59,9 @@ def warm_up(session: Session, settings: Settings) -> str:
     if settings.load:
         session.dispatch(acts.SetLoad(settings.load, settings.deadline_us))
     if settings.load and is_led:
-        lasts_us = _FIRST_WRITES * US_PER_S // settings.load + 4 * settings.longest_latency_us
+        lasts_us = (
+            _FIRST_WRITES * US_PER_S // settings.load + 4 * settings.network.longest_latency_us
+        )
         session.advance_to(session.time_us + lasts_us, _MOST_EVENTS)
     return trouble
 
@@ -77,7 +79,7 @@ def _why_no_leader(session: Session, settings: Settings) -> str:
             f"timeout is only {timeout}. Choose a longer one."
         )
     if settings.election_timeout_us[0] <= max(
-        settings.heartbeat_us, 2 * settings.longest_latency_us
+        settings.heartbeat_us, 2 * settings.network.longest_latency_us
     ):
         return (
             f"{fact} The election timeout ({timeout}) should be well above the longest round trip and the "
