@@ -25,7 +25,7 @@ from raftviz.ui.panels.sites.model import LeaderRow, sites_report
 from raftviz.ui.panels.sites.warm_up import wait_for_leader, warm_up
 
 HIDDEN = "These answers are hidden while a question is open."
-NO_TRANSFER = "The leader didn't move to {}. History shows what happened."
+NO_TRANSFER = "The leader didn't move to {}. A transfer has to finish within one election timeout."
 
 
 class SitesView(View):

@@ -63,4 +63,4 @@ def load_figures(moment: Moment) -> dict[Address, LoadCounts]:
         figures[shown_address(address, network.sites)] = LoadCounts(
             site, counts.succeeded, counts.failed, counts.unknown, counts.open
         )
-    return figures
+    return dict(sorted(figures.items(), key=lambda figure: figure[1].site))

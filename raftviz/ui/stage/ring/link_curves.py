@@ -297,7 +297,7 @@ def _obstacles(plan: RingLayout, server: int) -> list[tuple[Box, float]]:
         rooms += [(tally_room(plan, at), 2) for at in neighbors(plan, server)]
     rooms += [(area.caption, 2) for area in plan.sides]
     rooms += [(box, 2) for _, box in plan.server_labels]
-    rooms += [(label.box, 4) for label in plan.round_trips]
+    rooms += [(label.box.grown(plan.token, plan.token), 8) for label in plan.round_trips]
     return [(box.grown(3, 3), cost) for box, cost in rooms if box and box.h]
 
 
@@ -367,7 +367,10 @@ def free_stretch(
         return min(hypot(*boxes[at].distances(x, y)) for x, y, _, _ in plan.servers.values())
 
     if len(clear) < _STEPS / 4 or boxes[clear[0]].touches(boxes[clear[-1]]):
-        clear = free or [max(range(_STEPS + 1), key=room)]
+        off_sites = [
+            at for at, box in enumerate(boxes) if not any(map(box.touches, plan.site_boxes))
+        ]
+        clear = free or [max(off_sites or range(_STEPS + 1), key=room)]
         can_start_later = has_long_labels(plan)
     else:
         can_start_later = len(clear) > _STEPS / (4 if tokens_have_words(plan) else 2)

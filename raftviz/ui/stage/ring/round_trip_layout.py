@@ -20,6 +20,9 @@ _PARTS = 0.5, 0.4, 0.6, 0.3, 0.7
 _TOKEN = 2.6, 1.1
 """Half the width and half the height of a token with words, in text sizes."""
 
+_SHORT_TOKEN = 1.8
+"""Half the width of a token such as “vote?”, which must have room in the middle of a link."""
+
 _LIST_SHARE = 0.22
 """The most that the list takes of the height."""
 
@@ -48,6 +51,7 @@ def _labels(
     """Yield the free labels beside the gap between two sites, each after its cost."""
     font, time, room = small_font(plan.font), ms_words(trip.time_us), plan.ground
     (dx, dy), ends = gap.direction, (gap[:2], gap[2:])
+    token = Box.around(*gap.at(0.5), _SHORT_TOKEN * font, _TOKEN[1] * font)
     forms = (time, "round trip"), (f"{time} round trip",), (time, "round", "trip")
     for rank, lines in enumerate(forms):
         wide = round(max(text_width(line, font) for line in lines) + 4)
@@ -59,7 +63,8 @@ def _labels(
             box = Box(x, round(max(room.y, min(y, room.y + room.h - high))), wide, high)
             margin = 2 * plan.token
             is_outside = gap.side(*box.at(0.5, 0.5)) < 0
-            if is_outside and not box.grown(margin, margin).meets(*ends) and _is_free(plan, box):
+            is_clear = not (box.grown(margin, margin).meets(*ends) or box.touches(token))
+            if is_outside and is_clear and _is_free(plan, box):
                 hinders = box.grown(_TOKEN[0] * font, _TOKEN[1] * font).meets(*ends)
                 cost = rank + 0.2 * step + 6 * abs(part - 0.5) + (3 if hinders else 0)
                 yield cost, RoundTripLabel(lines, box, trip.words, ends)

@@ -28,7 +28,7 @@ _LEAST_HEIGHT, _NARROWEST_PLATE, _WIDEST_PLATE = 15, 3, 22
 """In text sizes: the lowest diagram that has plates, and the limits for the width of a plate."""
 
 _LOW = 24
-"""In text sizes: in a lower room, the clients stand beside their site's name, so that a plate is one line."""
+"""In text sizes: in a wide room that's lower, the clients stand beside their site's name, so that a plate is one line."""
 
 _PADDING = 3
 """The distance in pixels between the edge of a plate and its contents."""
@@ -110,7 +110,8 @@ def _row_height(sites: Sequence[SitePlace], font: float, room: Box) -> float:
     if not sites:
         return 0
     line = line_height(small_font(font))
-    has_line = room.h >= _LOW * font and any(site.has_clients for site in sites)
+    is_low = room.h < min(_LOW * font, room.w)
+    has_line = not is_low and any(site.has_clients for site in sites)
     clients = min(2 * line + 4, 0.11 * room.h) if has_line else 0
     return round(line + clients + 2 * _PADDING)
 

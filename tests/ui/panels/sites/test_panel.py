@@ -69,7 +69,7 @@ def test_one_button_crashes_a_site_and_then_restarts_it(person, view):
 def test_a_click_moves_the_leader_while_the_clock_is_paused(person, view):
     enter()
     site_of = person.session.moment.network.sites.site_of
-    at = 0 if site_of(person.leader().id) == "Region C" else 2
+    at = 1 if site_of(person.leader().id) == "Region A" else 0
     view.answers.places[at].click()
     assert site_of(person.leader().id) == person.session.moment.network.sites.names[at]
 

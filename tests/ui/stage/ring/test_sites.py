@@ -125,7 +125,7 @@ def test_a_site_says_that_it_has_crashed_or_is_isolated():
 
 
 def test_the_distance_between_sites_makes_no_link_look_slow():
-    ring = picture(placed((2, 1), "latency 90ms on S1-S2"), size=RING)
+    ring = picture(placed((2, 1), "latency 90ms on S1<->S2"), size=RING)
     assert [(link.source, link.target) for link in ring.links] == [(1, 2)]
 
 
