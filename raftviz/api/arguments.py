@@ -49,9 +49,7 @@ def settings_of(
     return settings
 
 
-def with_sites(
-    settings: Settings, sites: Mapping[str, str], round_trips: Mapping[tuple[str, str], float]
-) -> Settings:
+def with_sites(settings: Settings, sites: object, round_trips: object) -> Settings:
     """Return the settings with these sites. Raises Error."""
     if not (isinstance(sites, Mapping) and isinstance(round_trips, Mapping)):
         raise Error("sites and round_trips must be dictionaries, as in sites={'Oslo': 'S1 S2'}")

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from raftviz.core.sim.actions.sites import EachServerAction, Place
+from raftviz.core.sim.actions.sites import EachServerAction, PlaceServer
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.events import ActionPerformed, Delivered
 from raftviz.core.sim.history import Branch, History, Record
@@ -328,5 +328,5 @@ def is_leading(host: Host) -> bool:
 def _is_counted(event: ActionPerformed) -> bool:
     """Return whether conditions count an action. A site's crash counts once for each server."""
     if event.is_part:
-        return not isinstance(event.act, Place)  # A new server hasn't moved.
+        return not isinstance(event.act, PlaceServer)  # A new server hasn't moved.
     return not event.note and not isinstance(event.act, EachServerAction)

@@ -26,6 +26,10 @@ CLUSTERS = (
     "2 pre_vote=on check_quorum=on",
 )
 
+_SITES = {
+    "5 machine=seats": "site A S1 S2\nsite B S3 S4\nsite C S5\nround-trip A B 30ms\nround-trip A C 40ms\nround-trip B C 30ms"
+}
+
 _ROUNDS = 30
 _TRIES = 5
 _REPAIRS = acts.Restart, acts.Resume, acts.FreeDisk, acts.Heal
@@ -34,7 +38,8 @@ _REPAIRS = acts.Restart, acts.Resume, acts.FreeDisk, acts.Heal
 def run_of_all_actions(seed: int) -> Session:
     """Return a run that begins on the whiteboard if it can, and then tries each kind of action."""
     random = Random(seed)
-    text = f"raft 1\ncluster {CLUSTERS[seed % len(CLUSTERS)]} seed={seed}\nserver S1 term=1"
+    cluster = CLUSTERS[seed % len(CLUSTERS)]
+    text = f"raft 1\ncluster {cluster} seed={seed}\n{_SITES.get(cluster, '')}\nserver S1 term=1"
     session = Session.of_scenario(parse_scenario(text))
     options = session.history.settings.options
     if not options.check_quorum and options.reads != "lease":
@@ -62,6 +67,8 @@ def _prepare(session: Session, kind: type, random: Random) -> None:
         for act in (acts.Backup(max(hosts)), acts.Crash(max(hosts))):
             if not act.why_not(session.moment.state):
                 session.dispatch(act)
+    elif kind is acts.RestartSite:
+        _try(session, acts.CrashSite, random)
     elif kind is acts.Restore:
         _try(session, acts.Cut, random)
     elif kind is acts.SendBatch and session.history.settings.options.batch > 1 and leader_of(hosts):
@@ -130,6 +137,10 @@ def _random_action(kind: type, world: World, random: Random) -> acts.Action | No
             for name, decision in open_decisions(world, flight).items()
             for answer in decision.answers
         ]
+    elif issubclass(kind, acts.SiteAction):
+        choices = [*map(kind, world.network.sites.names)]
+    elif kind is acts.Place:
+        choices = [kind(max(world.hosts), site) for site in world.network.sites.names]
     elif issubclass(kind, acts.ExchangeMove):
         moves = possible_moves(world, world.settings.options.machine)
         choices = [move for move in moves if type(move) is kind]

@@ -16,7 +16,7 @@ from raftviz.core.sim.actions.action import (
 from raftviz.core.sim.actions.moves import timed_option_obstacle
 from raftviz.core.sim.actions.servers import ServerAction
 from raftviz.core.sim.actions.settings import FOR, chosen_server, for_server, network_with
-from raftviz.core.sim.actions.sites import Place
+from raftviz.core.sim.actions.sites import PlaceServer
 from raftviz.core.sim.actions.targets import leader_of, resolve
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import NETWORK
@@ -75,7 +75,7 @@ class CreateServer(Action):
             placed = attrs.evolve(
                 world.network, sites=world.network.sites.with_server_in(server, site)
             )
-            event = ActionPerformed(Place(server, site), is_part=True)
+            event = ActionPerformed(PlaceServer(server, site), is_part=True)
             world.record(event, cause, NETWORK, placed, ())
 
 

@@ -47,7 +47,9 @@ class EachServerAction(SiteAction):
 
     def parts(self, context: ActionContext) -> list[Crash | Restart]:
         """Return the actions on the single servers that would have an effect."""
-        actions = map(self.each, _servers_in(context, self.site))
+        actions: list[Crash | Restart] = [
+            self.each(server) for server in _servers_in(context, self.site)
+        ]
         return [act for act in actions if not act.why_not(context)]
 
     def check(self, context: ActionContext) -> None:
@@ -107,7 +109,7 @@ class IsolateSite(SiteAction, SplitAction):
 
 
 @attrs.frozen
-class Place(NetworkAction):
+class PlaceServer(NetworkAction):
     """Move a server to another site at once. It keeps running, with everything it has stored."""
 
     target: Target

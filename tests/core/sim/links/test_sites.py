@@ -157,9 +157,14 @@ def test_an_isolation_stops_a_clients_request_on_its_way() -> None:
 
 
 @pytest.mark.parametrize("fault", [acts.CrashSite("Paris"), acts.IsolateSite("Paris")])
-def test_on_the_whiteboard_a_lost_site_gives_no_votes(fault: acts.Action) -> None:
+def test_on_the_whiteboard_a_move_cannot_reach_a_lost_site(fault: acts.Action) -> None:
     world = placed()
-    for move in (acts.Whiteboard(is_on=True), fault, acts.Elect(1, receivers=(2, 3, 4, 5))):
+    for move in (
+        acts.Whiteboard(is_on=True),
+        fault,
+        acts.Elect(1, receivers=(2, 3, 5)),
+        acts.Elect(1, receivers=(2, 5)),
+    ):
         play_move(world, move)
     assert [host.server.voted_for for host in world.hosts.values()] == [1, 1, 0, 0, 1]
 
