@@ -323,7 +323,7 @@ SYNTAX: dict[tuple[object, ...], FieldSyntax] = {
     (fields.SiteName,): FieldSyntax("SITE", "Rome", TokenStream.site, site_text, str),
     # With the word “site”, the text can be read without knowing the cluster's sites.
     (fields.WholeSite,): FieldSyntax(
-        "[site] SITE", "Oslo", _read_whole_site, lambda site: f"site {site_text(site)}", str
+        "[site] SITE", "site Oslo", _read_whole_site, lambda site: f"site {site_text(site)}", str
     ),
     (fields.Switch,): FieldSyntax("on   (or off)", "on", _read_switch, _option_text, _option_text),
     (fields.Flag,): FieldSyntax("", "", lambda _: True, lambda _: "", lambda _: ""),

@@ -16,7 +16,7 @@ from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import LONGEST_SETTING_US, SHORTEST_TIMER_US
 from raftviz.raft.messages import MESSAGE_TYPES
 from raftviz.raft.variants import VARIANTS
-from tests.core.sim.placements import TWO_SITES, sites_of
+from tests.core.sim.placements import TWO_SITES
 from tests.core.sim.worlds import HEAD, played
 
 SERVERS = 9
@@ -118,7 +118,7 @@ def test_each_parsed_probability_has_an_exact_text(part: int) -> None:
 
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)
 def test_the_example_of_each_action_is_valid(kind: type[Action]) -> None:
-    assert isinstance(act_from_text(example_of(kind), 5, sites=sites_of(TWO_SITES)), kind)
+    assert isinstance(act_from_text(example_of(kind), 5), kind)
 
 
 @pytest.mark.parametrize("kind", acts.ACTIONS, ids=lambda kind: kind.word)

@@ -128,7 +128,7 @@ def test_a_probability_of_1_needs_a_unit(key: str) -> None:
 
 def test_each_setting_has_a_name_in_scenarios() -> None:
     kept = {setting.field for setting in SETTINGS if not setting.of_options}
-    assert kept | {"servers", "options", "start", "variants"} == {
+    assert kept | {"servers", "options", "start", "variants", "sites"} == {
         f.name for f in attrs.fields(Settings)
     }
     kept = {setting.field for setting in SETTINGS if setting.of_options}

@@ -139,6 +139,8 @@ def _random_action(kind: type, world: World, random: Random) -> acts.Action | No
         ]
     elif issubclass(kind, acts.SiteAction):
         choices = [*map(kind, world.network.sites.names)]
+    elif kind is acts.SetLoad:
+        choices = [kind(0 if world.network.load else 5)]
     elif kind is acts.Place:
         choices = [kind(max(world.hosts), site) for site in world.network.sites.names]
     elif issubclass(kind, acts.ExchangeMove):

@@ -257,7 +257,7 @@ KINDS: Kinds = (
     *(acts.Request, acts.Crash, acts.Timeout, acts.Partition, acts.Partition),
     *(acts.Drop, acts.Hold, acts.ChangeMembers, acts.TransferLeadership),
 )
-"""The kinds of random actions: all except bugs, decisions, moves, new servers, isolation, sites and those in ``odd_servers``.
+"""The kinds of random actions: all except the ``_UNUSUAL_KINDS``, such as bugs, moves and actions on sites.
 
 The user chooses a repeated kind more often.
 """
