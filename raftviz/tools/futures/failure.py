@@ -15,10 +15,10 @@ from raftviz.core.sim.units import US_PER_S, duration_words
 from raftviz.system.plurals import counted
 
 _FAULTS = (
-    acts.Crash, acts.Pause, acts.Partition, acts.Cut, acts.FillDisk,
+    acts.Crash, acts.Pause, acts.SplitAction, acts.Cut, acts.CrashSite, acts.FillDisk,
     acts.Tear, acts.Damage, acts.Wipe, acts.RestoreBackup, acts.FailApply,
 )  # fmt: skip
-_REPAIRS = (acts.Restart, acts.Resume, acts.Heal, acts.Restore, acts.FreeDisk)
+_REPAIRS = (acts.Restart, acts.RestartSite, acts.Resume, acts.Heal, acts.Restore, acts.FreeDisk)
 
 _QUIET_US = 5 * US_PER_S
 """A fault begins a new failure if the last fault or repair was longer ago than this."""
@@ -55,22 +55,26 @@ def failure_before(moment: Moment) -> UserFailure | None:
     found: list[tuple[Moment, acts.Action]] = []
     length = 0
     for before, act in _actions_before(moment):
-        if length and found[-1][0].time_us - before.time_us > _QUIET_US and length == len(found):
+        if not isinstance(act, (*_FAULTS, *_REPAIRS)):
+            continue
+        if length and found[-1][0].time_us - before.time_us > _QUIET_US:
             break
-        if isinstance(act, (*_FAULTS, *_REPAIRS)):
-            state = before.state
-            found.append((before, _with_numbers(act, state)))
-            if isinstance(act, _FAULTS):
-                length = len(found)
-                if is_healthy(state):
-                    break
+        state = before.state
+        found.append((before, _with_numbers(act, state)))
+        if isinstance(act, _FAULTS):
+            length = len(found)
+            if is_healthy(state):
+                break
     if not length:
         return None
     first = found[length - 1][0]
     steps = tuple(
         FailureStep(before.time_us - first.time_us, act) for before, act in reversed(found[:length])
     )
-    actions = sum(before.count >= first.count for before, _ in _actions_before(moment))
+    actions = sum(
+        before.count >= first.count and not isinstance(act, acts.SetLoad)
+        for before, act in _actions_before(moment)
+    )
     words = _words(steps, moment)
     return UserFailure(first.count, first.time_us, steps, words, actions - length)
 

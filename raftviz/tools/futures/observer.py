@@ -1,11 +1,13 @@
 """Read the events of one future, and note what its outcome needs."""
 
+from collections.abc import Iterable
+
 from raftviz.core.compare.leaderless_time import WorkingLeaders
 from raftviz.core.sim.actions.targets import leader_of
-from raftviz.core.sim.history import Record, State
+from raftviz.core.sim.history import NETWORK, Record, State
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.world import World
-from raftviz.raft.server import Candidate, Leader
+from raftviz.raft.server import Candidate, Leader, Server
 from raftviz.tools.futures.fate import new_entries
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
 
@@ -24,6 +26,7 @@ class FutureObserver:
         self.entries = entries
         self.new_leader: int | None = None
         self.terms = 0
+        self.wins = 0
         self.loses_leader = False
         self._old_leader = leader_of(world.hosts)
         self._election_terms = {
@@ -47,15 +50,28 @@ class FutureObserver:
         """Whether a leader can reach a majority now."""
         return bool(self._leaders.servers)
 
-    def read(self, record: Record) -> None:
-        """Note the newest event of the future."""
-        before, after = record.before, record.after
-        if after is before or type(after) is not Host or type(before) is not Host:
-            return
-        self._note_leaders(record)
-        old, new = before.server, after.server
-        if self._command is not None and new.log is not old.log:
-            self.entries.update(new_entries(old.log, new.log, self._command))
+    def read(self, records: Iterable[Record]) -> None:
+        """Note the newest events of the future."""
+        for record in records:
+            before, after = record.before, record.after
+            if after is before:
+                continue
+            if type(after) is Host and type(before) is Host:
+                old, new = before.server, after.server
+                if new.log is not old.log and self._command is not None:
+                    self.entries.update(new_entries(old.log, new.log, self._command))
+                if (
+                    type(new.role) is not type(old.role)
+                    or new.current_term != old.current_term
+                    or after.status is not before.status
+                    or new.log.configuration is not old.log.configuration
+                ):
+                    self._note_leaders(record)
+                    self._note_role(old, new)
+            elif record.part == NETWORK:
+                self._note_leaders(record)
+
+    def _note_role(self, old: Server, new: Server) -> None:
         role = type(new.role)
         if role is not type(old.role) or new.current_term != old.current_term:
             if role is Candidate:
@@ -66,6 +82,7 @@ class FutureObserver:
                 self.loses_leader = True
 
     def _note_election(self, server: int, term: int) -> None:
+        self.wins += 1
         if self.new_leader is None:
             self.new_leader = server
             self.terms = 1 + sum(earlier < term for earlier in self._election_terms)

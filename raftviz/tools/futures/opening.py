@@ -34,14 +34,16 @@ def open_future(
     branch = session.open_branch(
         free_name(name or f"future {outcome.number}", session.branch_names())
     )
-    start, statements = None, list[syntax_tree.Statement]()
-    for time_us, act in schedule:
-        if time_us == moment.time_us:
-            _run(session, syntax_tree.ActionStatement(act))
+    now_us, start = moment.time_us, session.cursor
+    for time_us, act in schedule.actions:
+        if time_us > now_us:
+            now_us = time_us
+            _run(session, syntax_tree.RunUntilTime(time_us), syntax_tree.ActionStatement(act))
         else:
-            statements += syntax_tree.RunUntilTime(time_us), syntax_tree.ActionStatement(act)
-    start = Cursor(branch, len(branch), moment.time_us)
-    _run(session, *_without_repeated_times(statements), syntax_tree.RunEvents(outcome.events))
+            _run(session, syntax_tree.ActionStatement(act))
+        if time_us == moment.time_us:
+            start = Cursor(branch, len(branch), time_us)
+    _run(session, syntax_tree.RunEvents(outcome.events))
     if session.end_of(branch) < outcome.end_us:
         _run(session, syntax_tree.RunUntilTime(outcome.end_us))
     session.restore_cursor(start)
@@ -66,30 +68,19 @@ def run_text(row: Row, number: int) -> str:
 
 def _run_lines(start: FutureStart, outcome: Outcome) -> Iterator[str]:
     branch = f"run {outcome.number}"
-    look_us = outcome.stall.start_us if outcome.stall else start.watched_from_us(outcome.number)
+    schedule = start.schedule(outcome.number)
+    look_us = outcome.stall.start_us if outcome.stall else schedule.failure_us
     yield f"raft {VERSION}"
     yield f'look "{branch}" at {instant_text(look_us)}'
     yield from cluster_lines(start.moment.history.settings)
     yield from ("", f'branch "{branch}"')
-    lines = [(time_us, act_to_text(act)) for time_us, act in start.schedule(outcome.number)]
+    lines = [(time_us, act_to_text(act)) for time_us, act in schedule.actions]
     lines += [(time_us, f'bookmark "{name}"') for name, time_us in stall_marks(outcome).items()]
     previous_us = 0
     for time_us, line in sorted(lines, key=lambda timed: timed[0]):
         yield f"at {instant_text(time_us)} {line}" if time_us > previous_us else line
         previous_us = time_us
     yield from (f"at {instant_text(outcome.end_us)}", "", "end")
-
-
-def _without_repeated_times(
-    statements: list[syntax_tree.Statement],
-) -> Iterator[syntax_tree.Statement]:
-    """No event comes between actions at the same time."""
-    previous = None
-    for statement in statements:
-        if statement != previous:
-            yield statement
-        if isinstance(statement, syntax_tree.RunUntilTime):
-            previous = statement
 
 
 def _run(session: Session, *statements: syntax_tree.Statement) -> None:

@@ -4,6 +4,7 @@ from enum import Enum
 
 import msgspec
 
+from raftviz.core.compare.write_counts import Stall
 from raftviz.system.measured import Measured
 
 
@@ -16,19 +17,6 @@ class FollowedFate(Enum):
     LOST = "lost"
 
 
-class RunStall(msgspec.Struct, frozen=True, gc=False):
-    """The longest time of a run without a successful write. If it ``is_cut_off``, the run ended first."""
-
-    start_us: int
-    end_us: int
-    is_cut_off: bool = False
-
-    @property
-    def length(self) -> Measured:
-        """The length in µs."""
-        return Measured.of(self.end_us - self.start_us, is_cut_off=self.is_cut_off)
-
-
 class Outcome(msgspec.Struct, frozen=True, gc=False):
     """The result of the future with this ``number``.
 
@@ -39,10 +27,11 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     - ``fate``: what becomes of the followed entry or command, or None if nothing is followed.
     - ``violations``: the names of the properties that are violated after the moment.
     - ``condition_ever`` and ``condition_at_end``: whether the condition is true at some time, and at the end.
-    - ``events`` and ``end_us``: how many events follow the first action, and when the simulation has stopped.
+    - ``events`` and ``end_us``: how many events follow the last action, and when the simulation has stopped.
     - ``is_unfinished``: whether the future ends without a leader, so that its time without one was cut off.
     - ``row``: the index of the value that this future had.
-    - ``was_unstable``: whether the cluster lost its leader before the failure came.
+    - ``lost_leader_early``: whether the cluster had lost its leader before the failure came.
+    - ``is_unstable``: whether it elected more leaders than the failure explains.
     - ``is_undecided``: whether the linearizability check gave up.
 
     The other fields describe the writes of the watched time, if the question has a load:
@@ -50,7 +39,7 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     - ``stall``: None if no write could tell anything about the cluster.
     - ``has_recovered``: whether writes succeed again, and keep succeeding until the end.
     - ``latencies_us``, ``failed`` and ``unknown``: the time of each success, and the numbers of the others.
-    - ``cut_off``: the writes that don't count, because their client was cut off with its site.
+    - ``cut_off``: the writes that don't count, because their clients were cut off with the ``cut_off_sites``.
     """
 
     number: int
@@ -66,14 +55,16 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     end_us: int
     is_unfinished: bool = False
     row: int = 0
-    was_unstable: bool = False
+    lost_leader_early: bool = False
+    is_unstable: bool = False
     is_undecided: bool = False
-    stall: RunStall | None = None
+    stall: Stall | None = None
     has_recovered: bool = False
     latencies_us: tuple[int, ...] = ()
     failed: int = 0
     unknown: int = 0
     cut_off: int = 0
+    cut_off_sites: tuple[str, ...] = ()
 
     @property
     def without_leader(self) -> Measured:

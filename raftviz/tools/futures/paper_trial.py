@@ -12,6 +12,7 @@ from collections.abc import Iterator
 
 import attrs
 
+from raftviz.core.compare.write_counts import Stall
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION
@@ -28,7 +29,7 @@ from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest
 from raftviz.raft.server import Leader, Persistent
 from raftviz.system.measured import Measured
-from raftviz.tools.futures.outcome import Outcome, RunStall
+from raftviz.tools.futures.outcome import Outcome
 
 LATENCY_US = (800, 2_200)
 """The shortest and the longest time that a message needs to arrive, in µs.
@@ -158,7 +159,7 @@ class PaperStart:
             end_us=end_us,
             is_unfinished=is_cut_off,
             row=self.row,
-            stall=RunStall(trial.crash_us, end_us, is_cut_off),
+            stall=Stall(trial.crash_us, end_us, is_cut_off),
             has_recovered=not is_cut_off,
         )
 

@@ -15,7 +15,8 @@ from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.core.sim.server_settings import timing_warning
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms_words
-from raftviz.tools.futures.failure import FailureStep, is_healthy
+from raftviz.tools.futures.failure import FailureStep
+from raftviz.tools.futures.new_cluster import Counterparts, NoCounterpartError, is_like_new
 from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.variation import TIMEOUT, Variation, present_settings, variations
 
@@ -24,11 +25,11 @@ THIS_CLUSTER = "this cluster"
 NOT_HEALTHY = (
     "This value needs a new cluster, which can't repeat the earlier faults and changes of this one."
 )
-NO_SUCH_SERVERS = "This cluster doesn't have the servers that failed."
+TOO_SHORT = "The watched time is too short for this election timeout."
 NO_ENTRY = "This value needs a new cluster, which doesn't have the entry you're following."
 
 TimedActions = tuple[tuple[int, acts.Action], ...]
-"""Actions, each with its time in µs after the start of a run."""
+"""Actions, each with its time in µs."""
 
 
 @attrs.frozen
@@ -36,7 +37,7 @@ class RowPlan:
     """What all runs of a row have in common.
 
     - ``new_cluster``: the settings of the cluster with which a run starts, or None if it continues the moment.
-    - ``changes``: the actions that prepare the cluster.
+    - ``changes``: the actions that prepare the cluster, with their times after the start.
     - ``lead_in_us``: the shortest and the longest time until the first of the ``steps``, when watching begins.
     - ``leader``: the server that should lead then, or 0.
     - ``obstacle``: why the row can't have runs, or "".
@@ -57,6 +58,22 @@ class RowPlan:
         return KeyedRandom(reseed).between(*self.lead_in_us, Purpose.FAULTS, 0, 0, 0)
 
 
+@attrs.frozen
+class Schedule:
+    """The actions of one run. It's watched from ``failure_us`` to ``end_us``, when its load stops."""
+
+    lead_in: TimedActions
+    failure_us: int
+    failure: TimedActions
+    end_us: int
+    ending: TimedActions
+
+    @property
+    def actions(self) -> TimedActions:
+        """All actions, in order."""
+        return *self.lead_in, *self.failure, *self.ending
+
+
 def start_of(moment: Moment, question: FuturesQuestion) -> Moment:
     """Return the moment from which the runs continue: the one before the failure, if there is one."""
     failure = question.failure
@@ -67,12 +84,14 @@ def start_of(moment: Moment, question: FuturesQuestion) -> Moment:
 
 def plans_of(start: Moment, question: FuturesQuestion) -> tuple[RowPlan, ...]:
     """Return a plan for each row. Raises FuturesError for a value that can't be read."""
-    present = present_settings(start)
-    if not question.varied:
-        return (_continuing(start, question, Variation(THIS_CLUSTER, present)),)
-    values = variations(start, question.varied, question.values)
+    usual = present_settings(start)
+    if question.load:
+        usual = attrs.evolve(usual, load=question.load, deadline_us=question.deadline_us)
+    values: tuple[Variation, ...] = (Variation(THIS_CLUSTER, usual),)
+    if question.varied:
+        values = variations(start, usual, question.varied, question.values)
     # Rows are only comparable if they all start in the same way.
-    is_new = any(value.leader or _changes(present, value.settings) is None for value in values)
+    is_new = any(value.leaders or _changes(usual, value.settings) is None for value in values)
     plan = _starting_anew if is_new else _continuing
     return tuple(_with_notes(plan(start, question, value), question) for value in values)
 
@@ -87,11 +106,14 @@ def _changes(old: Settings, new: Settings) -> list[acts.Action] | None:
         "loss": acts.SetLoss(new.loss),
         "duplicate": acts.SetDuplication(new.duplicate),
         "reorder": acts.SetReorder(new.reorder),
+        **dict.fromkeys(("load", "deadline_us"), acts.SetLoad(new.load, new.deadline_us)),
         **{key: acts.SetOption(key, getattr(new.options, key)) for key in acts.CHANGEABLE},
     }
     changed = [*_changed_fields(old, new), *_changed_fields(old.options, new.options)]
     fields = [field for field in changed if field != "options"]
-    return [setters[field] for field in fields] if setters.keys() >= {*fields} else None
+    if not setters.keys() >= {*fields}:
+        return None
+    return list(dict.fromkeys(setters[field] for field in fields))
 
 
 def _changed_fields(old: attrs.AttrsInstance, new: attrs.AttrsInstance) -> Iterator[str]:
@@ -115,55 +137,34 @@ def _continuing(start: Moment, question: FuturesQuestion, value: Variation) -> R
 def _starting_anew(start: Moment, question: FuturesQuestion, value: Variation) -> RowPlan:
     settings, old_leader = attrs.evolve(value.settings, start={}), _leader_at(start)
     plan = RowPlan(value.label, settings)
-    if not _is_like_new(start):
+    if not is_like_new(start):
         return attrs.evolve(plan, obstacle=NOT_HEALTHY)
     if question.followed:
         return attrs.evolve(plan, obstacle=NO_ENTRY)
     steps = question.failure.steps if question.failure else ()
-    named = [server for step in steps for server in step.act.targets if isinstance(server, int)]
-    servers = _counterparts(start, settings, [old_leader, *named] if old_leader else named)
-    if servers is None:
-        return attrs.evolve(plan, obstacle=NO_SUCH_SERVERS)
-    moved = tuple(
-        FailureStep(step.after_us, step.act.with_targets(lambda it: servers.get(it, it)))
-        for step in steps
-    )
-    leader = value.leader or servers.get(old_leader, 1)
+    counterparts = Counterparts(present_settings(start), settings)
+    try:
+        leader = counterparts.server(old_leader) if old_leader else 1
+        moved = tuple(attrs.evolve(step, act=counterparts.action(step.act)) for step in steps)
+    except NoCounterpartError as error:
+        return attrs.evolve(plan, obstacle=str(error))
+    if value.leaders and leader not in value.leaders:
+        leader = value.leaders[0]
     # The first election only puts the leader in its place, so no timeout may disturb it.
     elected_us = 2 * _round_trip_us(settings)
     patient_us = max(2 * elected_us, settings.election_timeout_us[1])
     return attrs.evolve(
         plan,
-        new_cluster=attrs.evolve(settings, election_timeout_us=(patient_us, 2 * patient_us)),
+        new_cluster=attrs.evolve(settings, election_timeout_us=(patient_us, 2 * patient_us), load=0),
         changes=(
             (0, acts.Timeout(leader)),
             (elected_us, acts.SetElectionTimeout(settings.election_timeout_us)),
+            (elected_us, acts.SetLoad(settings.load, settings.deadline_us)),
         ),
         lead_in_us=_lead_in_us(settings, elected_us),
         steps=moved,
         leader=leader,
     )
-
-
-def _is_like_new(start: Moment) -> bool:
-    """Return whether settings alone describe the cluster, apart from its logs."""
-    state, network = start.state, start.network
-    members = {host.server.log.configuration for host in state.hosts.values()} - {None}
-    is_uneven = network.overrides or network.server_variants or network.links
-    is_usual = members <= {start.grown_settings.configuration} and not is_uneven
-    return is_usual and is_healthy(state) and not start.history.needs_own_rules
-
-
-def _counterparts(
-    start: Moment, settings: Settings, servers: list[int]
-) -> dict[acts.Target, int] | None:
-    """Return who stands for each of these servers in a new cluster, or None if it has too few."""
-    if settings.servers == len(start.servers):
-        return {server: server for server in servers}
-    distinct = list(dict.fromkeys(servers))
-    if len(distinct) > settings.servers:
-        return None
-    return {server: number for number, server in enumerate(distinct, 1)}
 
 
 def _leader_at(start: Moment) -> int:
@@ -173,18 +174,21 @@ def _leader_at(start: Moment) -> int:
 
 def _round_trip_us(settings: Settings) -> int:
     """Return the longest time for a request, its disk writes and its response."""
-    return 2 * settings.latency_us[1] + 2 * settings.disk_us[1]
+    return 2 * settings.network.longest_latency_us + 2 * settings.disk_us[1]
 
 
 def _lead_in_us(settings: Settings, ready_us: int) -> tuple[int, int]:
     """Give the new settings time to reach all servers, and the first writes time to succeed."""
-    shortest_us = ready_us + 3 * _round_trip_us(settings)
-    return shortest_us, shortest_us + max(settings.heartbeat_us, US_PER_S // 20)
+    write_us = US_PER_S // settings.load if settings.load else 0
+    shortest_us = ready_us + 3 * _round_trip_us(settings) + write_us * len(settings.sites.load_sites)
+    return shortest_us, shortest_us + max(settings.heartbeat_us, write_us)
 
 
 def _with_notes(plan: RowPlan, question: FuturesQuestion) -> RowPlan:
     settings = plan.settings
     notes = [timing_warning(settings, settings.network)]
+    if question.duration_us < 3 * settings.election_timeout_us[1]:
+        notes.append(TOO_SHORT)
     if question.varied == TIMEOUT:
         notes.insert(0, f"The heartbeat interval is {ms_words(settings.heartbeat_us)}.")
     return attrs.evolve(plan, notes=tuple(filter(None, notes)))

@@ -19,8 +19,8 @@ from raftviz.tools.futures.variation import varied_setting
 OUTCOME_RUNS = 30
 """The default number of runs in a row."""
 
-LOAD, DEADLINE_US = 20, US_PER_S
-"""The writes per second and their deadline, for a cluster that has no load."""
+LOAD = 20
+"""The writes per second for a cluster that has no load."""
 
 _SHORTEST_WATCH_S = 5
 _TIMEOUTS_PER_WATCH = 6
@@ -45,13 +45,14 @@ def outcomes_question(
     if varied:
         setting = varied_setting(moment, varied)
         varied, values = setting.key, values.strip() or setting.suggested
+    load = moment.network.load
     question = FuturesQuestion(
         runs,
         failure=failure_before(moment),
         varied=varied,
         values=values,
-        load=LOAD,
-        deadline_us=DEADLINE_US,
+        load=load.rate or LOAD,
+        deadline_us=load.deadline_us,
     )
     plans = plans_of(start_of(moment, question), question)
     if duration_us is None:

@@ -67,7 +67,7 @@ class Row:
 
     def _stall_at(self, percent: int) -> Measured | None:
         """Return a percentile in which the runs that didn't recover rank last."""
-        stalls = [run.stall.length for run in self.outcomes if run.stall and run.has_recovered]
+        stalls = [run.stall.length_us for run in self.outcomes if run.stall and run.has_recovered]
         total = self.recovered.total
         if not stalls or ceil(total * percent / 100) > len(stalls):
             return None

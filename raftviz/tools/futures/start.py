@@ -11,16 +11,17 @@ from msgspec.structs import replace
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.background_run import branch_off
-from raftviz.core.sim.actions.action import Action
+from raftviz.core.sim.actions.targets import leader_of
+from raftviz.core.sim.actions.types import Action, SetLoad
 from raftviz.core.sim.actions.apply import perform
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.settling import is_settled, longest_silence_us
 from raftviz.core.sim.world import World, new_history
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.futures.fate import entries_at, fate_of
 from raftviz.tools.futures.observer import FutureObserver
-from raftviz.tools.futures.outcome import Outcome, RunStall
-from raftviz.tools.futures.plan import RowPlan, plans_of
+from raftviz.tools.futures.outcome import Outcome
+from raftviz.tools.futures.plan import RowPlan, Schedule, plans_of
 from raftviz.tools.futures.question import (
     MAX_EVENTS,
     MAX_RUNS,
@@ -29,9 +30,16 @@ from raftviz.tools.futures.question import (
     FuturesQuestion,
     why_no_futures,
 )
+from raftviz.tools.futures.writes import WriteWatch
 
 _AT_A_TIME = 8
 """The number of events after which a future can be interrupted, or can end because it has settled."""
+
+_UNWATCHED = 128
+"""The same number while nothing has to look at each single event. Larger groups are faster."""
+
+_LAST_WRITES_US = 25_000
+"""How often a future looks whether its last writes have ended."""
 
 
 def starts_of(moment: Moment, checker: Checker, question: FuturesQuestion) -> list["FutureStart"]:
@@ -59,32 +67,40 @@ class FutureStart:
             history.is_bug_hunt = moment.history.is_bug_hunt
             history.hidden_variants = moment.history.hidden_variants
             moment, checker = Moment(history, history.root, 0, 0), Checker(history)
-        self.moment, self.question, self.plan, self._row = moment, question, plan, row
+        self.moment, self.question, self.plan, self.row = moment, question, plan, row
         self.label, self.notes, self.obstacle = plan.label, plan.notes, plan.obstacle
         self.is_separate = plan.new_cluster is not None
         self.runs = 0 if plan.obstacle else question.runs
         self._checker = checker
         self._state = moment.state
-        self._condition = _condition_of(question.condition, len(self._state.hosts))
+        self.condition = _condition_of(question.condition, len(self._state.hosts))
         followed = question.followed
-        self._entries = entries_at(self._state, followed) if followed else set()
-        can_change = self._condition or followed or plan.changes or plan.steps or question.load
-        self._silence_us = None if can_change else longest_silence_us(moment)
-        self.is_condition_true = self._holds(branch_off(self.moment, self._checker, self._state)[0])
+        self.entries = entries_at(self._state, followed) if followed else set()
+        can_change = self.condition or followed or plan.changes or plan.steps or question.load
+        self.silence_us = None if can_change else longest_silence_us(moment)
+        self.is_condition_true = self.holds(self.branch_off()[0])
         """Whether the condition is already true at the moment."""
 
-    def watched_from_us(self, number: int) -> int:
-        """Return the time at which a future's failure comes, and watching begins."""
-        return self.moment.time_us + self.plan.lead_in_of(self.question.action_of(number).number)
+    def branch_off(self) -> tuple[World, Checker]:
+        """Return the world at the start of a future, and its checker."""
+        return branch_off(self.moment, self._checker, self._state)
 
-    def schedule(self, number: int) -> list[tuple[int, Action]]:
-        """Return all actions of a future, each with its time."""
-        now_us, failure_us = self.moment.time_us, self.watched_from_us(number)
-        return [
-            *((now_us, act) for act in self.question.actions_of(number, self.moment)),
-            *((now_us + after_us, act) for after_us, act in self.plan.changes),
-            *((failure_us + step.after_us, step.act) for step in self.plan.steps),
-        ]
+    def holds(self, world: World) -> bool:
+        """Return whether the question has a condition that is true now."""
+        return self.condition is not None and self.condition.holds(world)
+
+    def schedule(self, number: int) -> Schedule:
+        """Return when what happens in the future with this number."""
+        question, plan, now_us = self.question, self.plan, self.moment.time_us
+        failure_us = now_us + plan.lead_in_of(question.action_of(number).number)
+        lead_in = (
+            *((now_us, act) for act in question.actions_of(number, self.moment)),
+            *((now_us + after_us, act) for after_us, act in plan.changes),
+        )
+        failure = tuple((failure_us + step.after_us, step.act) for step in plan.steps)
+        end_us = (failure[-1][0] if failure else failure_us) + question.duration_us
+        ending = ((end_us, SetLoad(0)),) if question.load else ()
+        return Schedule(lead_in, failure_us, failure, end_us, ending)
 
     def outcome(self, number: int) -> Outcome:
         """Simulate the future with this number. Raises FuturesError if it has too many events."""
@@ -92,57 +108,117 @@ class FutureStart:
 
     def simulating(self, number: int) -> Iterator[Outcome | None]:
         """Simulate a future in small steps. Yield None after each step, and the outcome at the end."""
-        question, followed = self.question, self.question.followed
-        world, checker = branch_off(self.moment, self._checker, self._state)
+        world, checker = self.branch_off()
         schedule = self.schedule(number)
-        for time_us, act in schedule:
-            if time_us > world.time_us:
-                world.run_until(time_us)
-            perform(world, act)
-        command = followed if isinstance(followed, FollowedCommand) else None
-        observer = FutureObserver(world, command, set(self._entries))
-        end_us, events = world.time_us + question.duration_us, 0
-        began_us = world.time_us
-        has_held = self.is_condition_true
-        while not (question.until_leader and observer.new_leader):
-            record = world.step() if world.next_us() <= end_us else None
-            if record is None:
-                world.run_until(end_us)
-                break
-            first_leader = observer.new_leader
-            observer.read(record)
-            if self._condition is not None and not has_held:
-                has_held = self._condition.holds(world)
-            events += 1
-            if events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
-                if events > MAX_EVENTS:
-                    raise FuturesError(
-                        f"a future has more than {MAX_EVENTS:,} events. Choose a shorter duration"
-                    )
-                if self._silence_us is not None and is_settled(world, self._silence_us):
-                    break
+        for time_us, act in (*schedule.lead_in, (schedule.failure_us, None)):
+            is_later = time_us > world.time_us
+            while is_later and not world.run_events(time_us, _UNWATCHED):
+                _check_length(world)
                 yield None
-        holds = self._holds(world)
-        outcome = Outcome(
+            world.time_us = time_us
+            if act is not None:
+                perform(world, act)
+        yield from _WatchedFuture(self, world, checker).simulating(number, schedule)
+
+
+class _WatchedFuture:
+    """A future from the end of its lead-in on."""
+
+    def __init__(self, start: FutureStart, world: World, checker: Checker) -> None:
+        self._start, self._world, self._checker = start, world, checker
+        question, leader = start.question, leader_of(world.hosts)
+        command = question.followed if isinstance(question.followed, FollowedCommand) else None
+        self._observer = FutureObserver(world, command, set(start.entries))
+        self._writes = WriteWatch(world) if question.load else None
+        self._lost_leader_early = start.plan.leader not in (0, leader and leader.id)
+        self._has_held = start.is_condition_true
+        self._read = self._acted = len(world.branch)
+
+    def simulating(self, number: int, schedule: Schedule) -> Iterator[Outcome | None]:
+        world, writes = self._world, self._writes
+        for time_us, act in schedule.failure:
+            if time_us > world.time_us:
+                yield from self._running(time_us, may_end=False)
+            self._perform(act)
+        yield from self._running(schedule.end_us, may_end=writes is None)
+        outcome = self._outcome(number)
+        if writes is not None:
+            # The last writes get their whole deadline, or a cluster that's down would look better.
+            for _, act in schedule.ending:
+                self._perform(act)
+            last_us = schedule.end_us + world.network.load.deadline_us
+            while writes.is_waiting and world.time_us < last_us:
+                yield from self._running(world.time_us + _LAST_WRITES_US, may_end=False)
+            outcome = writes.added_to(outcome, schedule.end_us, self._start.question.duration_us)
+        yield replace(
+            outcome,
+            violations=tuple(sorted({found.property.name for found in self._checker.violations})),
+            is_undecided=self._checker.has_given_up(world.branch),
+            events=len(world.branch) - self._acted,
+            end_us=world.time_us,
+        )
+
+    def _perform(self, act: Action) -> None:
+        perform(self._world, act)
+        self._acted = len(self._world.branch)
+        self._observe()
+        if self._writes is not None:
+            self._writes.note_network()
+
+    def _running(self, until_us: int, *, may_end: bool) -> Iterator[None]:
+        """Simulate up to a time. If the future ``may_end``, stop as soon as its outcome is certain."""
+        start, world, observer = self._start, self._world, self._observer
+        wants_leader, silence_us = may_end and start.question.until_leader, start.silence_us
+        is_watched = wants_leader or start.condition is not None or silence_us is not None
+        is_over = False
+        while not (is_over or (wants_leader and observer.new_leader)):
+            first_leader = observer.new_leader
+            is_over = world.run_events(until_us, 1 if is_watched else _UNWATCHED)
+            self._observe()
+            events = self._read - self._acted
+            if is_over:
+                world.time_us = until_us
+            elif not is_watched or events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
+                _check_length(world)
+                if silence_us is not None and is_settled(world, silence_us):
+                    return
+                yield None
+
+    def _observe(self) -> None:
+        records: list[Record] = list(self._world.branch.records(self._read))
+        self._read += len(records)
+        self._observer.read(records)
+        if self._writes is not None:
+            self._writes.read(records)
+        self._has_held = self._has_held or self._start.holds(self._world)
+
+    def _outcome(self, number: int) -> Outcome:
+        start, world, observer = self._start, self._world, self._observer
+        followed, holds = start.question.followed, start.holds(world)
+        return Outcome(
             number,
             observer.new_leader,
             observer.terms,
             observer.without_leader_us,
             observer.loses_leader,
             fate_of(world, followed, observer.entries) if followed else None,
-            tuple(sorted({violation.property.name for violation in checker.violations})),
-            has_held or holds,
-            holds,
-            events,
-            world.time_us,
-            not observer.has_leader,
-            self._row,
+            violations=(),
+            condition_ever=self._has_held or holds,
+            condition_at_end=holds,
+            events=0,
+            end_us=world.time_us,
+            is_unfinished=not observer.has_leader,
+            row=start.row,
+            lost_leader_early=self._lost_leader_early,
+            is_unstable=observer.wins > max(1, len(start.plan.steps)),
         )
-        stall = RunStall(began_us, began_us + observer.without_leader_us, not observer.has_leader)
-        yield replace(outcome, stall=stall, has_recovered=observer.has_leader)
 
-    def _holds(self, world: World) -> bool:
-        return self._condition is not None and self._condition.holds(world)
+
+def _check_length(world: World) -> None:
+    if len(world.branch) - world.branch.fork > MAX_EVENTS:
+        raise FuturesError(
+            f"a future has more than {MAX_EVENTS:,} events. Choose a shorter duration"
+        )
 
 
 def _condition_of(text: str, servers: int) -> Condition | None:

@@ -14,6 +14,8 @@ from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
 from raftviz.tools.futures.rows import Row
 from raftviz.tools.futures.share import Share
+from raftviz.tools.futures.writes import RECOVERY
+from raftviz.system.word_lists import listed
 
 NO_RECOVERY = "never recovered"
 NOTHING = "–"
@@ -47,7 +49,7 @@ def _percent(share: Share) -> str:
 RUN_COLUMNS = (
     OutcomeColumn(
         "Recovered",
-        "A run has recovered if at least 9 in 10 writes succeed in the last quarter of the watched time.",
+        RECOVERY,
         lambda row: row.recovered.words if row.recovered.total else NOTHING,
     ),
     OutcomeColumn(
@@ -117,12 +119,16 @@ def warnings_of(row: Row) -> Iterator[str]:
         yield f"{among(group.share.count)}, {BY_NAME[name].title} was violated."
     if count := sum(outcome.is_undecided for outcome in row.outcomes):
         yield f"{among(count)}, the linearizability check gave up, so it proves nothing."
-    if count := sum(outcome.was_unstable for outcome in row.outcomes):
+    if count := sum(outcome.lost_leader_early for outcome in row.outcomes):
         yield f"{among(count)}, the cluster had lost its leader even before the failure."
-    if count := sum(outcome.cut_off > 0 for outcome in row.outcomes):
+    if count := sum(outcome.is_unstable for outcome in row.outcomes):
+        yield f"{among(count)}, the leader changed more often than the failure explains."
+    if count := sum(outcome.cut_off for outcome in row.outcomes):
+        sites = sorted({site for outcome in row.outcomes for site in outcome.cut_off_sites})
+        share = _percent(Share(count, count + row.succeeded.total))
         yield (
-            f"{among(count)}, clients were cut off with their site. "
-            "The figures leave out the writes they sent then."
+            f"The clients in {listed(sites)} were cut off from the majority, "
+            f"so the figures leave out their writes ({share} of all)."
         )
 
 
