@@ -155,7 +155,9 @@ def _starting_anew(start: Moment, question: FuturesQuestion, value: Variation) -
     patient_us = max(2 * elected_us, settings.election_timeout_us[1])
     return attrs.evolve(
         plan,
-        new_cluster=attrs.evolve(settings, election_timeout_us=(patient_us, 2 * patient_us), load=0),
+        new_cluster=attrs.evolve(
+            settings, election_timeout_us=(patient_us, 2 * patient_us), load=0
+        ),
         changes=(
             (0, acts.Timeout(leader)),
             (elected_us, acts.SetElectionTimeout(settings.election_timeout_us)),
@@ -180,7 +182,9 @@ def _round_trip_us(settings: Settings) -> int:
 def _lead_in_us(settings: Settings, ready_us: int) -> tuple[int, int]:
     """Give the new settings time to reach all servers, and the first writes time to succeed."""
     write_us = US_PER_S // settings.load if settings.load else 0
-    shortest_us = ready_us + 3 * _round_trip_us(settings) + write_us * len(settings.sites.load_sites)
+    shortest_us = (
+        ready_us + 3 * _round_trip_us(settings) + write_us * len(settings.sites.load_sites)
+    )
     return shortest_us, shortest_us + max(settings.heartbeat_us, write_us)
 
 

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.session.background_run import branch_off
+from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Action, SetLoad
-from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.settling import is_settled, longest_silence_us
 from raftviz.core.sim.world import World, new_history

@@ -12,10 +12,10 @@ from raftviz.core.properties.properties import BY_NAME
 from raftviz.core.sim.units import duration_words, json_ms
 from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
+from raftviz.system.word_lists import listed
 from raftviz.tools.futures.rows import Row
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.writes import RECOVERY
-from raftviz.system.word_lists import listed
 
 NO_RECOVERY = "never recovered"
 NOTHING = "–"

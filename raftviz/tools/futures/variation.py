@@ -16,9 +16,9 @@ from raftviz.core.sim.server_settings import SHORTEST_TIMER_US, current_settings
 from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.core.sim.units import in_ms, ms_words, span_words
 from raftviz.raft.addresses import standard_name
-from raftviz.system.word_lists import listed
 from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.text_rules import for_display
+from raftviz.system.word_lists import listed
 from raftviz.tools.futures.question import FuturesError
 
 MAX_VALUES = 12

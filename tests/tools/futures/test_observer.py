@@ -16,7 +16,7 @@ def observed(world, *lines, until, command=None):
     do(world, *lines)
     wait(world, until)
     for record in world.branch.records(first):
-        observer.read(record)
+        observer.read([record])
     return observer
 
 
@@ -35,7 +35,7 @@ def test_the_leader_is_not_lost_if_an_older_leader_steps_down():
 def test_the_leader_is_lost_if_a_bug_lets_another_server_win_the_same_term():
     observer = FutureObserver(led_by(1, 3), None, set())
     for record in led_by(2, 3).branch.records():
-        observer.read(record)
+        observer.read([record])
     assert observer.loses_leader
 
 
