@@ -33,7 +33,9 @@ def settings_of(
             check_name(
                 "setting", key, (*fields, "servers", "variants", "title", "sites", "round_trips")
             )
-            words.append(f"{key}={_text(value, 'ms' if fields[key].endswith('_us') else '')}")
+            words.append(
+                f"{key}={setting_text(value, 'ms' if fields[key].endswith('_us') else '')}"
+            )
     try:
         settings = read_settings(_line(*words), Token("cluster", 0), settings)
     except ScriptError as error:
@@ -63,7 +65,7 @@ def with_sites(settings: Settings, sites: object, round_trips: object) -> Settin
                 raise Error(
                     f"expected two of the sites, such as ('Oslo', 'Rome'), but found {pair!r}"
                 )
-            words = [Token(_text(time_ms, "ms"), 0)]
+            words = [Token(setting_text(time_ms, "ms"), 0)]
             found = read_round_trip(_site_line(settings.servers, found, pair, words))
     if fault := found.fault(settings.servers):
         raise Error(fault)
@@ -80,7 +82,7 @@ def _site_line(servers: int, sites: Sites, names: Iterable[str], rest: list[Toke
 def number_of(name: str, value: int, low: int, high: int) -> int:
     """Return the argument ``name`` as a whole number from ``low`` to ``high``. Raises Error."""
     try:
-        return _line(_text(value, "")).count(low, high)
+        return _line(setting_text(value, "")).count(low, high)
     except ScriptError as error:
         raise Error(f"{name}={value!r}: {error.message}") from None
 
@@ -88,7 +90,7 @@ def number_of(name: str, value: int, low: int, high: int) -> int:
 def duration_us(time_ms: float) -> int:
     """Return a number of milliseconds in µs. Raises Error."""
     with as_error(ScriptError):
-        return _line(_text(time_ms, "ms")).duration()
+        return _line(setting_text(time_ms, "ms")).duration()
 
 
 def text_of(value: object, expected: str) -> str:
@@ -117,14 +119,14 @@ def _line(*words: str) -> TokenStream:
     return TokenStream([Token(word, at) for at, word in enumerate(words, 1)], 0, 0, MAX_SERVERS)
 
 
-def _text(value: object, unit: str) -> str:
+def setting_text(value: object, unit: str) -> str:
     """Return a value as a scenario would contain it. Numbers get the unit ``unit``."""
     if hasattr(value, "tolist"):  # a number or an array of NumPy
         value = value.tolist()
     if value is None or isinstance(value, bool):
         return "on" if value else "off"
     if isinstance(value, tuple | list) and len(value) == 2:
-        return "..".join(_text(end, unit) for end in value)
+        return "..".join(setting_text(end, unit) for end in value)
     if isinstance(value, Integral):
         return f"{value}{unit}"
     if isinstance(value, Real):

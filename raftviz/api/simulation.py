@@ -274,22 +274,32 @@ class Simulation:
 
         The arguments are the options of this command. The simulation itself does not change.
         """
-        from raftviz.system.worker_pools import WorkerPoolError
-        from raftviz.tools.futures.question import MAX_RUNS, MAX_SEED, FuturesError, FuturesQuestion
-        from raftviz.tools.futures.request import futures_of
+        from raftviz.api.futures import FuturesCall
 
-        question = FuturesQuestion(
-            arguments.number_of("runs", runs, 1, MAX_RUNS),
-            arguments.duration_us(for_ms),
-            bool(fresh_timers),
-            "" if condition is None else arguments.text_of(condition, "a condition as a string"),
-            seed=arguments.number_of("seed", seed, 0, MAX_SEED),
-        )
-        at_us = None if at_ms is None else arguments.duration_us(at_ms)
-        jobs = arguments.number_of("jobs", jobs, 1, 512)
-        with as_error(FuturesError, WorkerPoolError):
-            summary = futures_of(self._session, at_us, question, jobs, scheduler).complete()
-        return FuturesResult(summary.as_json())
+        call = FuturesCall(self._session, runs, at_ms, condition, seed, jobs, scheduler)
+        return call.futures(for_ms, fresh_timers=fresh_timers)
+
+    def outcomes(
+        self,
+        setting: str | None = None,
+        values: object = None,
+        *,
+        runs: int = 30,
+        at_ms: float | None = None,
+        for_ms: float | None = None,
+        condition: str | None = None,
+        seed: int = 0,
+        jobs: int = 1,
+        scheduler: str | None = None,
+    ) -> FuturesResult:
+        """Repeat the last failure with each value, and return what ``raftviz experiment outcomes --json`` prints.
+
+        ``values`` is a list, or a text such as “150-300, 1s”. The simulation itself does not change.
+        """
+        from raftviz.api.futures import FuturesCall
+
+        call = FuturesCall(self._session, runs, at_ms, condition, seed, jobs, scheduler)
+        return call.outcomes(setting, values, for_ms)
 
     # Save and show
 

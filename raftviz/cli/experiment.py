@@ -1,16 +1,14 @@
 """``raftviz experiment``: simulate many runs, and summarize them."""
 
-import sys
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import closing
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 import attrs
 import click
 
-from raftviz.cli.exit_codes import INTERRUPTED
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.option_types import IntRange, SubcommandGroup, jobs_option, json_option
+from raftviz.cli.outcomes import LINE, exit_if_stopped, finish, outcomes_command, table_lines
 from raftviz.cli.output import exit_on, exit_with_error, print_json
 from raftviz.core.scenario.typed_text import range_ends, whole_number
 from raftviz.core.sim.units import duration_words, json_ms, ms_text
@@ -18,10 +16,10 @@ from raftviz.files.scenario_files import UnreadableError, path_exists
 from raftviz.raft.addresses import standard_name
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.measured import Measured
-from raftviz.system.plurals import counted
-from raftviz.system.progress_bar import progress_bar
-from raftviz.system.worker_pools import WorkerPoolError, create_pool
 from raftviz.tools.futures import paper, paper_trial
+from raftviz.tools.futures.computation import PaperRuns
+from raftviz.tools.futures.question import FuturesError
+from raftviz.tools.futures.rows import Row
 
 if TYPE_CHECKING:
     from raftviz.tools.experiments.sliders import Slider
@@ -32,9 +30,6 @@ _SWEEP_EVENTS = 200_000
 """The number of events after which a run of a sweep stops."""
 
 ONE_SEED = "Each row is a single run with seed {}. Other seeds may give different results."
-
-_LINE = 100
-"""The maximum number of characters in a line of the note below the results."""
 
 
 def _read_ranges(
@@ -66,6 +61,9 @@ def experiment() -> None:
     """To see a command's options, add --help after its name."""
 
 
+experiment.add_command(outcomes_command)
+
+
 @experiment.command("failover")
 @click.option(
     "--trials",
@@ -91,7 +89,7 @@ def experiment() -> None:
 )
 @jobs_option
 @json_option
-@exit_on(WorkerPoolError)
+@exit_on(FuturesError)
 def failover_command(
     trials: int,
     ranges: tuple[paper_trial.TimeoutRange, ...],
@@ -108,58 +106,33 @@ def failover_command(
 
     Press Ctrl+C to stop early and see the results so far. The exit code is then 130.
     """
-    results = {timeouts: paper.Elections(timeouts) for timeouts in ranges}
-    total = sum(paper.trials_of(timeouts, trials) for timeouts in ranges)
-    is_stopped = False
-    try:
-        with (
-            closing(create_pool(jobs)) as pool,
-            progress_bar(
-                total=total, unit=" elections", disable=json_wanted or None, leave=False
-            ) as bar,
-        ):
-            for done in paper.measure(ranges, pool, trials=trials, seed=seed):
-                if done is not None:
-                    results[done[0].timeouts].add(done)
-                    bar.update(len(done))
-    except KeyboardInterrupt:
-        is_stopped = True
+    runs = PaperRuns(paper.PaperQuestion(ranges, trials, seed), jobs=jobs - 1)
+    rows = finish(runs, "election", is_quiet=json_wanted)
+    results = dict(zip(ranges, rows, strict=True))
     if json_wanted:
-        print_json(_as_json(results.values(), seed))
+        print_json(_as_json(results, seed))
     else:
-        for line in _lines([series for series in results.values() if series.trials]):
-            click.echo(line)
-    if is_stopped:
-        finished = sum(len(series.trials) for series in results.values())
-        click.echo(f"Stopped after {finished} of {counted(total, 'election')}.", err=True)
-        sys.exit(INTERRUPTED)
+        click.echo("\n".join(_lines(results)))
+    exit_if_stopped(runs, "election")
 
 
-def _lines(results: Sequence[paper.Elections]) -> Iterator[str]:
+def _lines(results: Mapping[paper_trial.TimeoutRange, Row]) -> Iterator[str]:
     """Yield the lines of the results as a table, with one row for each range of election timeouts."""
     yield "Time without a leader after the leader crashes:"
     yield ""
     rows: list[Sequence[str]] = [
         ("election timeout", "elections", *paper.STATISTICS, "in the paper")
     ]
-    for series in results:
-        published = ", ".join(number.text for number in paper.PUBLISHED.get(series.timeouts, ()))
-        times = (time.words(duration_words) for time in series.statistics().values())
-        rows.append((series.timeouts.title, str(len(series.trials)), *times, published))
-    yield from _table(rows)
+    for timeouts, row in results.items():
+        if row.outcomes:
+            times = (time.words(duration_words) for time in paper.statistics(row.outcomes).values())
+            rows.append((row.label, str(len(row.outcomes)), *times, paper.published_text(timeouts)))
+    yield from table_lines(rows)
     yield ""
-    yield click.wrap_text(paper.PARAMETERS, _LINE)
+    yield click.wrap_text(paper.PARAMETERS, LINE)
 
 
-def _table(rows: Sequence[Sequence[str]]) -> Iterator[str]:
-    """Yield the lines of a table whose first and last columns contain texts, and the others numbers."""
-    widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
-    for row in rows:
-        cells = [text.rjust(width) for text, width in zip(row, widths, strict=True)]
-        yield "  ".join((row[0].ljust(widths[0]), *cells[1:-1], row[-1])).rstrip()
-
-
-def _as_json(results: Iterable[paper.Elections], seed: int) -> dict[str, Any]:
+def _as_json(results: Mapping[paper_trial.TimeoutRange, Row], seed: int) -> dict[str, Any]:
     """Return the results as values for a JSON file. A time that the limit hides is null."""
     return {
         "seed": seed,
@@ -169,16 +142,21 @@ def _as_json(results: Iterable[paper.Elections], seed: int) -> dict[str, Any]:
         "note": paper.PARAMETERS,
         "results": [
             {
-                "election_timeout_ms": [series.timeouts.low_ms, series.timeouts.high_ms],
+                "election_timeout_ms": [timeouts.low_ms, timeouts.high_ms],
                 **{f"{name}_ms": None for name in paper.STATISTICS},
-                **{f"{name}_ms": json_ms(time.exact) for name, time in series.statistics().items()},
-                "published": {
-                    number.statistic: number.time_ms
-                    for number in paper.PUBLISHED.get(series.timeouts, ())
+                **{
+                    f"{name}_ms": json_ms(time.exact)
+                    for name, time in paper.statistics(row.outcomes).items()
                 },
-                "times_ms": [json_ms(trial.downtime_us) for trial in series.trials],
+                "published": {
+                    number.statistic: number.time_ms for number in paper.PUBLISHED.get(timeouts, ())
+                },
+                "times_ms": [
+                    json_ms(time.exact)
+                    for time in sorted(run.without_leader for run in row.outcomes)
+                ],
             }
-            for series in results
+            for timeouts, row in results.items()
         ],
     }
 
@@ -320,6 +298,6 @@ def _sweep_lines(heading: str, setting: str, results: Sequence[_SweepRow]) -> It
         rows.append(
             [row.value, time, row.messages.words(str), row.elections.words(str), row.result]
         )
-    yield from _table(rows)
+    yield from table_lines(rows)
     for row in results:
         yield from (f"{setting}={row.value}: {note}" for note in row.notes)

@@ -2,6 +2,7 @@
 
 import contextlib
 import sys
+from typing import TYPE_CHECKING
 
 import click
 
@@ -25,7 +26,34 @@ from raftviz.tools.futures.question import (
     FuturesQuestion,
 )
 
+if TYPE_CHECKING:
+    from raftviz.core.session.session import Session
+
 _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
+
+condition_option = click.option(
+    "--condition",
+    default="",
+    metavar="TEXT",
+    help="Count the futures in which this condition becomes true. An example is “leader == S2”. "
+    "If the condition is already true at the start, raftviz counts the futures in which it's true "
+    "at the end.",
+)
+seed_option = click.option(
+    "--seed",
+    type=option_types.Integer(),
+    metavar="N",
+    default=0,
+    help="The random seed. Change it to simulate a different set of possible futures.",
+)
+branch_option = click.option(
+    "--branch", metavar="NAME", help="The branch to use, if the run has more than one."
+)
+scheduler_option = click.option(
+    "--scheduler",
+    metavar="ADDRESS",
+    help="Spread the work across several computers, using the Dask scheduler at ADDRESS.",
+)
 
 
 @click.command("futures")
@@ -55,30 +83,13 @@ _NO_FUTURES = {DocumentKind.LOG: OF_LOGS, DocumentKind.RECORDING: OF_RECORDING}
     help="Pick new random timeouts for the election timers that are already running. Use this "
     "option to find out whether the run's outcome was just luck.",
 )
-@click.option(
-    "--condition",
-    default="",
-    metavar="TEXT",
-    help="Count the futures in which this condition becomes true. An example is “leader == S2”. "
-    "If the condition is already true at the start, raftviz counts the futures in which it's true "
-    "at the end.",
-)
+@condition_option
 @option_types.json_option
-@click.option(
-    "--seed",
-    type=option_types.Integer(),
-    metavar="N",
-    default=0,
-    help="The random seed. Change it to simulate a different set of possible futures.",
-)
-@click.option("--branch", metavar="NAME", help="The branch to use, if the run has more than one.")
+@seed_option
+@branch_option
 @step_option
 @option_types.jobs_option
-@click.option(
-    "--scheduler",
-    metavar="ADDRESS",
-    help="Spread the work across several computers, using the Dask scheduler at ADDRESS.",
-)
+@scheduler_option
 @output.exit_on(UnreadableError, FuturesError, WorkerPoolError, typed_text.TypedTextError)
 def futures_command(
     run: tuple[str, ...],
@@ -106,16 +117,10 @@ def futures_command(
     from raftviz.tools.futures.report import report_lines  # noqa: PLC0415 - the same
     from raftviz.tools.futures.request import futures_of  # noqa: PLC0415 - only this command needs it
 
-    question = FuturesQuestion(
-        runs, _time_us("--for", duration), fresh_timers, condition, seed=seed
-    )
+    question = FuturesQuestion(runs, time_us("--for", duration), fresh_timers, condition, seed=seed)
     question.check()
-    at_us = None if at is None else _time_us("--at", at)
-    source = RunSource.of(run, None, step)
-    if source.kind in _NO_FUTURES:
-        raise FuturesError(_NO_FUTURES[source.kind])
-    relax_gc()
-    session = session_of(source, None, branch, output.print_warning)
+    at_us = None if at is None else time_us("--at", at)
+    session = simulated_session(run, branch, step)
     futures = futures_of(session, at_us, question, jobs, scheduler)
     with progress_bar(total=runs, unit=" futures", disable=json_wanted or None, leave=False) as bar:
         summary = futures.complete(lambda finished: bar.update(finished - bar.n))
@@ -127,11 +132,20 @@ def futures_command(
         click.echo(without_control_characters(line))
 
 
-def _time_us(option: str, text: str) -> int:
+def simulated_session(run: tuple[str, ...], branch: str | None, step: int | None) -> "Session":
+    """Open the run that a command names. Raises UnreadableError, and FuturesError if it can't continue."""
+    source = RunSource.of(run, None, step)
+    if source.kind in _NO_FUTURES:
+        raise FuturesError(_NO_FUTURES[source.kind])
+    relax_gc()
+    return session_of(source, None, branch, output.print_warning)
+
+
+def time_us(option: str, text: str) -> int:
     """Return a typed time in µs. The default unit is ms. Raises FuturesError and TypedTextError."""
     with contextlib.suppress(OverflowError):
-        if (time_us := typed_text.duration_us(text, "ms")) is not None:
-            return time_us
+        if (found_us := typed_text.duration_us(text, "ms")) is not None:
+            return found_us
     raise FuturesError(
         f"{option} needs a time of 0 or more, such as 500ms or 2s, but you gave “{for_display(text)}”"
     )

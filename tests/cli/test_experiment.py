@@ -7,8 +7,8 @@ import pytest
 from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
-from raftviz.cli.experiment import ONE_SEED, _lines
-from raftviz.tools.futures.paper import PARAMETERS, Elections
+from raftviz.cli.experiment import ONE_SEED
+from raftviz.tools.futures.paper import PARAMETERS
 from raftviz.tools.futures.paper_trial import FailoverTrial, TimeoutRange
 from tests.tools.experiments.trace_counts import count_trace
 
@@ -36,14 +36,19 @@ def test_the_table_shows_the_numbers_of_the_paper_and_the_chosen_parameters() ->
     assert PARAMETERS in " ".join(result.stdout.split())
 
 
-def test_the_table_shows_no_mean_if_an_election_has_not_finished() -> None:
-    timeouts = TimeoutRange(150, 151)
-    finished, unfinished = (
-        FailoverTrial(timeouts, 1, 0, 300_000),
-        FailoverTrial(timeouts, 2, 0, None),
-    )
-    table = "\n".join(_lines([Elections(timeouts, [finished, unfinished])]))
-    assert table.count(unfinished.downtime_text) == 1
+@pytest.fixture
+def one_unfinished(monkeypatch: pytest.MonkeyPatch) -> str:
+    """Return the table of two trials, of which one takes 300 ms and the other never ends."""
+
+    def trial(timeouts: TimeoutRange, seed: int) -> FailoverTrial:
+        return FailoverTrial(timeouts, seed, 0, 300_000 if seed % 2 else None)
+
+    monkeypatch.setattr("raftviz.tools.futures.paper_trial.run_trial", trial)
+    return failover("--trials", "2", "--timeouts", "150-151").stdout
+
+
+def test_the_table_shows_no_mean_if_an_election_has_not_finished(one_unfinished: str) -> None:
+    assert one_unfinished.count("more than 10,000 ms") == 1
 
 
 @pytest.mark.parametrize("timeouts", ["150", "a-b", "300-150", "1-2", "150-155,", "150-99999"])
@@ -129,10 +134,8 @@ def test_a_range_that_skips_values_suggests_a_step(tmp_path, values, advice):
     assert sweep(str(file), "--set", values).stderr.split('"')[1::2] == advice
 
 
-def test_the_mean_is_a_bound_if_an_election_has_not_finished() -> None:
-    timeouts = TimeoutRange(150, 151)
-    trials = FailoverTrial(timeouts, 1, 0, 300_000), FailoverTrial(timeouts, 2, 0, None)
-    assert "more than 5,150 ms" in "\n".join(_lines([Elections(timeouts, trials)]))
+def test_the_mean_is_a_bound_if_an_election_has_not_finished(one_unfinished: str) -> None:
+    assert "more than 5,150 ms" in one_unfinished
 
 
 def test_a_sweep_has_no_last_response_while_a_client_waits(tmp_path: Path) -> None:

@@ -5,6 +5,8 @@ property can be violated. Most events of a future would be the heartbeats of suc
 cautious: after any action that they do not list, no cluster counts as settled.
 """
 
+from collections.abc import Iterable, Iterator
+
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.events import ActionPerformed
@@ -24,6 +26,30 @@ _TOLERATED = frozenset({
 """The actions that change neither the algorithm, nor the members, nor the timing of servers and disks."""
 
 
+_HARMLESS = _TOLERATED | {
+    acts.SetElectionTimeout, acts.SetHeartbeat, acts.SetDisk, acts.SetLoad, acts.SetOption,
+}  # fmt: skip
+"""The actions that Raft's safety doesn't depend on, unless they make reads unsafe."""
+
+
+def is_safe(moment: Moment, later: Iterable[acts.Action]) -> bool:
+    """Return whether Raft guarantees its properties after this moment, if only these actions follow."""
+    actions = [*_actions_before(moment), *later]
+    reads = [act.value for act in actions if type(act) is acts.SetOption and act.name == "reads"]
+    return _is_plain(moment, reads) and _HARMLESS.issuperset(map(type, actions))
+
+
+def _is_plain(moment: Moment, reads: Iterable[object] = ()) -> bool:
+    history, settings = moment.history, moment.history.settings
+    is_odd = history.needs_own_rules or settings.variants or settings.start or settings.drift
+    return not is_odd and {settings.options.reads, *reads} <= {"log", "index"}
+
+
+def _actions_before(moment: Moment) -> Iterator[acts.Action]:
+    events = (record.event for record in moment.branch.acts(0, moment.count))
+    return (event.act for event in events if isinstance(event, ActionPerformed))
+
+
 def longest_silence_us(moment: Moment) -> int | None:
     """Return the longest time between two heartbeats at a follower, in any future of this moment.
 
@@ -31,16 +57,10 @@ def longest_silence_us(moment: Moment) -> int | None:
     """
     history, network = moment.history, moment.state.network
     settings, qualities = history.settings, network.all_qualities
-    is_plain = not (
-        history.needs_own_rules or settings.variants or settings.start or settings.drift
-    )
     is_reliable = not (network.cuts or network.groups or any(quality.loss for quality in qualities))
-    if not (is_plain and is_reliable and settings.options.reads in ("log", "index")):
+    if not (_is_plain(moment) and is_reliable):
         return None
-    events = (record.event for record in moment.branch.acts(0, moment.count))
-    if any(
-        isinstance(event, ActionPerformed) and type(event.act) not in _TOLERATED for event in events
-    ):
+    if not _TOLERATED.issuperset(map(type, _actions_before(moment))):
         return None
     # The time includes the response, which CheckQuorum waits for.
     round_trip_us = 2 * max(quality.slowest_us for quality in qualities) + 4 * settings.disk_us[1]

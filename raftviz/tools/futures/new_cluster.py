@@ -38,7 +38,9 @@ class Counterparts:
             site = self._old.sites.site_of(old)
             near = _servers_in(self._new, site)
             if not near:
-                raise NoCounterpartError(f"This placement has no server in {site}.")
+                raise NoCounterpartError(
+                    f"{site} has no server here, so the leader or the failure can't be there."
+                )
             free = [server for server in near if server not in self._found.values()]
             if not free:
                 where = f" in {site}" if site else ""

@@ -93,5 +93,6 @@ class FutureObserver:
         had_leader = self.has_leader
         self._leaders.read(record)
         if had_leader != self.has_leader:
-            self._without_us = self.without_leader_us
+            if self._without_since_us is not None:
+                self._without_us += record.time_us - self._without_since_us
             self._without_since_us = record.time_us if had_leader else None

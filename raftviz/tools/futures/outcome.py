@@ -33,6 +33,7 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     - ``lost_leader_early``: whether the cluster had lost its leader before the failure came.
     - ``is_unstable``: whether it elected more leaders than the failure explains.
     - ``is_undecided``: whether the linearizability check gave up.
+    - ``is_checked``: whether Raft's properties were checked, and no check gave up.
 
     The other fields describe the writes of the watched time, if the question has a load:
 
@@ -58,6 +59,7 @@ class Outcome(msgspec.Struct, frozen=True, gc=False):
     lost_leader_early: bool = False
     is_unstable: bool = False
     is_undecided: bool = False
+    is_checked: bool = False
     stall: Stall | None = None
     has_recovered: bool = False
     latencies_us: tuple[int, ...] = ()

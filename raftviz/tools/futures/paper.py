@@ -11,6 +11,7 @@ import attrs
 from raftviz.system.measured import Measured, mean, percentile
 from raftviz.system.platforms.installation import usable_cpus
 from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
+from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.paper_trial import (
     DISK_US,
     LATENCY_US,
@@ -21,7 +22,7 @@ from raftviz.tools.futures.paper_trial import (
 )
 
 STATISTICS = ("median", "mean", "longest")
-"""The keys of ``Elections.statistics``."""
+"""The keys of ``statistics``."""
 
 TRIALS = 300
 """The default number of trials for each range of election timeouts."""
@@ -131,6 +132,14 @@ class PaperQuestion:
 def published_text(timeouts: TimeoutRange) -> str:
     """Return the paper's results for a range, such as “median 287 ms”, or ""."""
     return ", ".join(number.text for number in PUBLISHED.get(timeouts, ()))
+
+
+def statistics(outcomes: Sequence[Outcome]) -> dict[str, Measured]:
+    """Return the median, the mean and the longest downtime in µs. Without trials, return nothing."""
+    times = [outcome.without_leader for outcome in outcomes]
+    if not times:
+        return {}
+    return {"median": percentile(times, 50), "mean": mean(times), "longest": percentile(times, 100)}
 
 
 def _notes(timeouts: TimeoutRange) -> tuple[str, ...]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from raftviz.core.properties.client_operations import TOO_MANY_ORDERS
 from raftviz.core.properties.properties import PROPERTIES
 from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.system.plurals import counted
@@ -53,7 +54,9 @@ def report_lines(summary: Summary, block: str = "█") -> Iterator[str]:
             typical = summary.action_text(group.typical) if group.typical else ""
             figures = f"{share.words:>{counts}}  {share.interval_words:>11}"
             yield f"  {label:<{labels}}  {figures}  {bar:<{_BAR}}  {typical}".rstrip()
-    if not summary.violations:
+    if any(outcome.is_undecided for outcome in summary.outcomes):
+        yield from ("", TOO_MANY_ORDERS)
+    elif not summary.violations:
         yield from ("", NO_VIOLATION)
     yield ""
     yield "Each range of percentages contains the true probability with 95% confidence."

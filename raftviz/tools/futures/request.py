@@ -65,13 +65,8 @@ def outcomes_question(
     return attrs.evolve(question, duration_us=duration_us)
 
 
-def futures_of(
-    session: Session, at_us: int | None, question: FuturesQuestion, jobs: int, scheduler: str | None
-) -> Futures:
-    """Prepare the futures of a time in the current branch. If ``at_us`` is None, they begin at its end.
-
-    ``jobs`` includes the calling process. Raises FuturesError, and WorkerPoolError for a ``scheduler``.
-    """
+def moment_at(session: Session, at_us: int | None) -> Moment:
+    """Return a time in the current branch, or its end for None. Raises FuturesError if it has no futures."""
     if obstacle := why_no_futures(session.history):
         raise FuturesError(obstacle)
     branch = session.branch
@@ -81,8 +76,17 @@ def futures_of(
         raise FuturesError(
             f"the futures must start during the run, between 0ms and {instant_text(end_us)}"
         )
-    moment = Moment(session.history, branch, branch.count_at(time_us), time_us)
-    futures = Futures(moment, session.checker, question, jobs=jobs - 1)
+    return Moment(session.history, branch, branch.count_at(time_us), time_us)
+
+
+def futures_of(
+    session: Session, at_us: int | None, question: FuturesQuestion, jobs: int, scheduler: str | None
+) -> Futures:
+    """Prepare the futures of the moment ``at_us``.
+
+    ``jobs`` includes the calling process. Raises FuturesError, and WorkerPoolError for a ``scheduler``.
+    """
+    futures = Futures(moment_at(session, at_us), session.checker, question, jobs=jobs - 1)
     if scheduler is not None:
         from raftviz.system.dask_pool import DaskPool  # noqa: PLC0415 - Dask is optional and slow to import
 

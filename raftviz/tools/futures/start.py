@@ -15,7 +15,7 @@ from raftviz.core.sim.actions.apply import perform
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.actions.types import Action, SetLoad
 from raftviz.core.sim.history import Moment, Record
-from raftviz.core.sim.settling import is_settled, longest_silence_us
+from raftviz.core.sim.settling import is_safe, is_settled, longest_silence_us
 from raftviz.core.sim.world import World, new_history
 from raftviz.system.input_errors import ScriptError
 from raftviz.tools.futures.fate import entries_at, fate_of
@@ -78,6 +78,9 @@ class FutureStart:
         self.entries = entries_at(self._state, followed) if followed else set()
         can_change = self.condition or followed or plan.changes or plan.steps or question.load
         self.silence_us = None if can_change else longest_silence_us(moment)
+        later = (act for _, act in self.schedule(1).actions)
+        # Under a load, the checks take a third of the time. A condition can ask for their results.
+        self.is_checked = bool(self.condition or not question.load or not is_safe(moment, later))
         self.is_condition_true = self.holds(self.branch_off()[0])
         """Whether the condition is already true at the moment."""
 
@@ -109,11 +112,13 @@ class FutureStart:
     def simulating(self, number: int) -> Iterator[Outcome | None]:
         """Simulate a future in small steps. Yield None after each step, and the outcome at the end."""
         world, checker = self.branch_off()
+        if not self.is_checked:
+            world.watcher = None
         schedule = self.schedule(number)
         for time_us, act in (*schedule.lead_in, (schedule.failure_us, None)):
             is_later = time_us > world.time_us
             while is_later and not world.run_events(time_us, _UNWATCHED):
-                _check_length(world)
+                _check_length(len(world.branch) - world.branch.fork)
                 yield None
             world.time_us = time_us
             if act is not None:
@@ -132,7 +137,7 @@ class _WatchedFuture:
         self._writes = WriteWatch(world) if question.load else None
         self._lost_leader_early = start.plan.leader not in (0, leader and leader.id)
         self._has_held = start.is_condition_true
-        self._read = self._acted = len(world.branch)
+        self._first = self._read = self._acted = len(world.branch)
 
     def simulating(self, number: int, schedule: Schedule) -> Iterator[Outcome | None]:
         world, writes = self._world, self._writes
@@ -150,10 +155,12 @@ class _WatchedFuture:
             while writes.is_waiting and world.time_us < last_us:
                 yield from self._running(world.time_us + _LAST_WRITES_US, may_end=False)
             outcome = writes.added_to(outcome, schedule.end_us, self._start.question.duration_us)
+        is_undecided = self._checker.has_given_up(world.branch)
         yield replace(
             outcome,
             violations=tuple(sorted({found.property.name for found in self._checker.violations})),
-            is_undecided=self._checker.has_given_up(world.branch),
+            is_undecided=is_undecided,
+            is_checked=self._start.is_checked and not is_undecided,
             events=len(world.branch) - self._acted,
             end_us=world.time_us,
         )
@@ -179,7 +186,7 @@ class _WatchedFuture:
             if is_over:
                 world.time_us = until_us
             elif not is_watched or events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
-                _check_length(world)
+                _check_length(self._read - self._first)
                 if silence_us is not None and is_settled(world, silence_us):
                     return
                 yield None
@@ -214,8 +221,8 @@ class _WatchedFuture:
         )
 
 
-def _check_length(world: World) -> None:
-    if len(world.branch) - world.branch.fork > MAX_EVENTS:
+def _check_length(events: int) -> None:
+    if events > MAX_EVENTS:
         raise FuturesError(
             f"a future has more than {MAX_EVENTS:,} events. Choose a shorter duration"
         )

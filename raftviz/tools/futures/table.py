@@ -13,10 +13,12 @@ from raftviz.core.sim.units import duration_words, json_ms
 from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
 from raftviz.system.word_lists import listed
+from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.rows import Row
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.writes import RECOVERY
 
+STALL = "A run's stall is its longest time without a successful write."
 NO_RECOVERY = "never recovered"
 NOTHING = "–"
 
@@ -54,7 +56,7 @@ RUN_COLUMNS = (
     ),
     OutcomeColumn(
         "Typical stall",
-        "A run's stall is its longest time without a successful write. This is the median of all runs.",
+        f"{STALL} This is the median of all runs.",
         lambda row: _stall_words(row, row.typical_stall),
     ),
     OutcomeColumn(
@@ -127,29 +129,53 @@ def warnings_of(row: Row) -> Iterator[str]:
         sites = sorted({site for outcome in row.outcomes for site in outcome.cut_off_sites})
         share = _percent(Share(count, count + row.succeeded.total))
         yield (
-            f"The clients in {listed(sites)} were cut off from the majority, "
+            f"The clients in {listed(sites)} were cut off with their site, "
             f"so the figures leave out their writes ({share} of all)."
         )
 
 
-def row_as_json(row: Row) -> dict[str, Any]:
+def table_as_json(question: FuturesQuestion, rows: Sequence[Row]) -> dict[str, Any]:
+    """Return the result of ``raftviz experiment outcomes --json``."""
+    return {
+        "failure": question.failure.words if question.failure else None,
+        "setting": question.varied or None,
+        "for_ms": json_ms(question.duration_us),
+        "load": question.load,
+        "deadline_ms": json_ms(question.deadline_us),
+        "rows": [_figures(row) | _details(row) for row in rows],
+    }
+
+
+def _details(row: Row) -> dict[str, Any]:
+    groups = row.summary.as_json() if row.summary else {}
+    stalls = (
+        run.stall.length_us if run.stall and run.has_recovered else None for run in row.outcomes
+    )
+    return {
+        **{key: groups.get(key) for key in ("leaders", "condition", "violations")},
+        "stalls_ms": list(map(_exact_ms, stalls)),
+    }
+
+
+def _exact_ms(time: Measured | None) -> float | None:
+    return json_ms(time.exact) if time else None
+
+
+def _figures(row: Row) -> dict[str, Any]:
     """Return the figures of a row. A time that has no exact number is null."""
-
-    def time_ms(time: Measured | None) -> float | None:
-        return json_ms(time.exact) if time else None
-
     return {
         "value": row.label,
         "runs": len(row.outcomes),
-        "recovered": row.recovered.count,
-        "typical_stall_ms": time_ms(row.typical_stall),
-        "worst_stall_ms": time_ms(row.worst_stall),
+        "recovered": row.recovered.count if row.recovered.total else None,
+        "typical_stall_ms": _exact_ms(row.typical_stall),
+        "worst_stall_ms": _exact_ms(row.worst_stall),
         "succeeded": row.succeeded.count,
         "failed": row.failed.count,
         "unknown": row.unknown.count,
         "cut_off": sum(outcome.cut_off for outcome in row.outcomes),
-        "typical_write_ms": time_ms(row.typical_write),
-        "runs_with_violations": sum(bool(outcome.violations) for outcome in row.outcomes),
+        "typical_write_ms": _exact_ms(row.typical_write),
+        "runs_checked": sum(run.is_checked for run in row.outcomes),
+        "runs_with_violations": sum(bool(run.violations) for run in row.outcomes),
         "notes": list(notes_of(row)),
     }
 
@@ -158,7 +184,7 @@ def csv_text(rows: Sequence[Row], heading: str) -> str:
     """Return the figures as CSV, with numbers that a spreadsheet can use. A time without one is empty."""
     text = io.StringIO()
     writer = csv.writer(text, lineterminator="\n")
-    records = [row_as_json(row) for row in rows]
+    records = [_figures(row) for row in rows]
     writer.writerow((as_spreadsheet_text(heading), *list(records[0])[1:]))
     for record in records:
         values = (record | {"notes": " ".join(record["notes"])}).values()

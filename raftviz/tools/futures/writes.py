@@ -1,7 +1,8 @@
 """Measure what the clients of one future experience, and decide whether the cluster has recovered."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
+import attrs
 from msgspec.structs import replace
 
 from raftviz.core.compare.write_counts import WriteReader
@@ -18,7 +19,8 @@ class WriteWatch:
 
     def __init__(self, world: World) -> None:
         self._world = world
-        self._reader = WriteReader(world.settings, world.moment.state)
+        self._start = world.moment
+        self._reader = WriteReader(world.settings, self._start.state)
         self._cut_off: set[str] = set()
         self.note_network()
 
@@ -27,21 +29,13 @@ class WriteWatch:
         self._reader.read(records)
 
     def note_network(self) -> None:
-        """Note the sites whose clients are cut off from a majority that works. That's not the cluster's fault."""
+        """Note the isolated sites that have no majority. It isn't the cluster's fault that their clients wait."""
         world, network = self._world, self._world.network
-        if network.isolated:
-            served = set(self._served_sites())
-            if served:
-                self._cut_off |= set(network.sites.client_sites) - served
-
-    def _served_sites(self) -> Iterator[str]:
-        world, network = self._world, self._world.network
-        running = [host for host in world.hosts.values() if host.is_up]
-        for site in network.sites.names:
-            near = [h for h in running if not network.are_apart(site, network.sites.site_of(h.id))]
-            servers = [host.id for host in near]
-            if any(is_quorum(servers, world.cluster.configuration_of(h.server)) for h in near):
-                yield site
+        for site in network.isolated:
+            servers = network.sites.servers_in(site)
+            views = (world.cluster.configuration_of(world.hosts[it].server) for it in servers)
+            if not any(is_quorum(servers, members) for members in views):
+                self._cut_off.add(site)
 
     @property
     def is_waiting(self) -> bool:
@@ -50,19 +44,29 @@ class WriteWatch:
 
     def added_to(self, outcome: Outcome, end_us: int, duration_us: int) -> Outcome:
         """Return the outcome with the writes, after a watched time that ended at ``end_us``."""
-        counts, now_us = self._reader.counts, self._world.time_us
-        sites = [it for it in self._world.network.sites.names or ("",) if it not in self._cut_off]
-        final = [counts(now_us, site) for site in sites]
-        earlier = [counts(end_us - duration_us // 4, site) for site in sites]
-        ended = sum(it.ended for it in final) - sum(it.ended for it in earlier)
-        succeeded = sum(it.succeeded for it in final) - sum(it.succeeded for it in earlier)
+        now_us = self._world.time_us
+        reader = self._without_cut_off() if self._cut_off else self._reader
+        final, earlier = reader.counts(now_us), reader.counts(end_us - duration_us // 4)
+        ended, succeeded = final.ended - earlier.ended, final.succeeded - earlier.succeeded
         return replace(
             outcome,
-            stall=counts(now_us).stall if ended else None,
+            stall=reader.counts(end_us).stall if ended else None,
             has_recovered=succeeded > 0 and 10 * succeeded >= 9 * ended,
-            latencies_us=tuple([time_us for it in final for time_us in it.latencies_us]),
-            failed=sum(it.failed for it in final),
-            unknown=sum(it.unknown for it in final),
-            cut_off=sum(counts(now_us, site).ended for site in self._cut_off),
-            cut_off_sites=tuple(sorted(self._cut_off)),
+            latencies_us=final.latencies_us,
+            failed=final.failed,
+            unknown=final.unknown,
+            cut_off=self._reader.counts(now_us).ended - final.ended,
+            cut_off_sites=tuple(
+                sorted(self._cut_off.intersection(self._world.network.sites.client_sites))
+            ),
         )
+
+    def _without_cut_off(self) -> WriteReader:
+        """Read the events again, because clients that wait in vain would lengthen the stalls of the others."""
+        world, state = self._world, self._start.state
+        site_of = world.network.sites.site_of
+        lost = {client for client in world.clients if site_of(client) in self._cut_off}
+        clients = {address: it for address, it in state.clients.items() if address not in lost}
+        reader = WriteReader(world.settings, attrs.evolve(state, clients=clients))
+        reader.read(it for it in world.branch.records(self._start.count) if it.part not in lost)
+        return reader

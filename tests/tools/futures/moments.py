@@ -1,9 +1,12 @@
 """Sessions whose futures the tests simulate."""
 
+import attrs
+
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.session import Session
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.question import FuturesQuestion
+from raftviz.tools.futures.request import outcomes_question
 from raftviz.tools.futures.start import starts_of
 
 CRASH = "cluster 5 seed=3\nuntil leader\nrun 200ms\ncrash leader\n"
@@ -34,6 +37,19 @@ restart S3
 """
 """The command x=1 is committed. If S3 wins the next election, the command is lost."""
 
+SITES = """
+cluster 5 latency=1ms pipeline=16
+site Oslo S1 S2
+site Paris S3 S4
+site Rome S5
+round-trip Oslo Paris 30ms
+round-trip Oslo Rome 60ms
+round-trip Paris Rome 40ms
+timeout S2
+run 300ms
+"""
+"""Three sites, with the leader in Oslo."""
+
 
 def session_at_end(text):
     session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
@@ -50,3 +66,10 @@ def summary_of(text, runs=20, **question):
     session = session_at_end(text) if isinstance(text, str) else text
     asked = FuturesQuestion(runs, **question)
     return Futures(session.moment, session.checker, asked, jobs=0).complete()
+
+
+def outcomes_of(text, varied="", values="", *, runs=1, duration_us=1_500_000, **changes):
+    """Return the table of outcomes for the end of a scenario, before any run is simulated."""
+    session = session_at_end(text) if isinstance(text, str) else text
+    question = outcomes_question(session.moment, varied, values, runs=runs, duration_us=duration_us)
+    return Futures(session.moment, session.checker, attrs.evolve(question, **changes), jobs=0)
