@@ -81,6 +81,7 @@ SHOWN = {
         "links": {"cut:both", "cut:one way", "slow:both", "slow:one way"},
         "idle_links": {"link", "link:dotted"},
         "sides": {"side"},
+        "sites": {"site"},
         "tallies": {"tally"},
         "groups": {"groups"},
         "curves": {"lane"},

@@ -34,7 +34,8 @@ Burst
 Read in this order:
 
 1. ``state`` calculates the state, and ``frame`` adds the time.
-2. The parts of a state: ``servers``, ``clients``, ``tallies``, ``sides`` and ``kept_details``.
+2. The parts of a state: ``servers``, ``clients``, ``tallies``, ``sides``, ``sites``, ``load_figures``
+   and ``kept_details``.
 3. What the ring needs: ``ring``, ``messages``, ``traffic`` and ``bursts``. The cards have ``cards/``.
 4. As needed: ``tooltips`` and ``slide_contents``.
 """
