@@ -1,5 +1,7 @@
 """The former ids and titles of panels, which stored lessons, plans and layouts still use."""
 
+import re
+
 from raftviz.core.reference.panel_titles import PanelId
 
 FORMER_PANELS = {
@@ -10,11 +12,25 @@ FORMER_PANELS = {
     "counterexamples": PanelId.RULES,
     "deciding rule": PanelId.TRACE,
     "decisions": PanelId.SELECTION,
+    "election timeouts": PanelId.OUTCOMES,
+    "election-timeouts": PanelId.OUTCOMES,
     "find": PanelId.RULES,
-    "futures": PanelId.OUTCOMES,
     "moves": PanelId.HISTORY,
     "next": PanelId.SELECTION,
     "next-events": PanelId.SELECTION,
     "state machine": PanelId.STATE_MACHINES,
     "variants": PanelId.RULES,
 }
+
+_FORMER_CONTROLS = (
+    (r"\b((?:[Cc]lick|[Pp]ress) [“\"*]?)Start\b", r"\1Simulate"),
+    (r"\b((?:panel|tab) [“\"*]?)(?:Futures|Election timeouts)\b", r"\1Outcomes"),
+    (r"\b(?:Futures|Election timeouts)([”\"*]? (?:panel|tab))\b", r"Outcomes\1"),
+)
+
+
+def with_todays_controls(instruction: str) -> str:
+    """Rename the panels and the button in the instruction of a ``{futures}`` or a ``{measure}``."""
+    for former, present in _FORMER_CONTROLS:
+        instruction = re.sub(former, present, instruction)
+    return instruction

@@ -9,6 +9,7 @@ from typing import ClassVar
 import attrs
 
 from raftviz.compat.former_keys import without_former_keys
+from raftviz.compat.panels import with_todays_controls
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import ScenarioParser, read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
@@ -181,6 +182,8 @@ class DirectiveParser:
             raise directive.error(f"after “{{{directive.name}}}”, add {rest}")
         if text and not directive.text.strip():
             raise directive.error(f"“{{{directive.name}}}” needs {text}")
+        if directive.name in ("futures", "measure"):
+            directive = attrs.evolve(directive, rest=with_todays_controls(directive.rest))
         block = make(self, directive)
         if directive.rest and directive.name in ("solution", "watch", "bugfix"):
             self.add_mistake(directive.unused_rest, directive.line)

@@ -8,6 +8,7 @@ from raftviz.tools.futures.question import FollowedEntry, FuturesQuestion
 OTHER_MOMENT = (
     "This task is about the futures of a different moment. Click “Restart step” to go back to it."
 )
+ABOUT_MOMENT = "For this task, click “Who wins from this moment?”."
 KEEP_TIMERS = "For this task, turn off “Was it luck?”."
 DRAW_TIMERS = "For this task, turn on “Was it luck?”."
 TOO_SHORT = "These futures end before the entry is committed or lost. Set the duration to 2 s."
@@ -25,6 +26,8 @@ def obstacles(step: StepProgress, moment: Moment, asked: FuturesQuestion) -> dic
 
 
 def _difference(wanted: FuturesQuestion, asked: FuturesQuestion) -> str:
+    if asked.load:
+        return ABOUT_MOMENT
     if asked.fresh_timers != wanted.fresh_timers:
         return DRAW_TIMERS if wanted.fresh_timers else KEEP_TIMERS
     if isinstance(entry := wanted.followed, FollowedEntry):

@@ -11,7 +11,6 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QFileDialog
 from shiboken6 import isValid
 
-from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.settings import SetApply, SetClock
@@ -44,7 +43,6 @@ if TYPE_CHECKING:
     from raftviz.files.session_file import SessionFile, SessionLoader
     from raftviz.files.trace_files import RecordingOpening
     from raftviz.raft.cluster import Options
-    from raftviz.tools.futures.paper_trial import FailoverTrial
     from raftviz.tools.search.results import SearchFinding
 
 # Imports inside functions make the window open faster.
@@ -334,20 +332,6 @@ class SessionOpener(QObject):
         call ``then``.
         """
         self.open_text(finding.session, "the counterexample", then)
-
-    def open_trial(self, trial: "FailoverTrial") -> None:
-        """Open a simulated election that the user clicked in the panel of the experiment.
-
-        If this would close a lesson, ask the user first.
-        """
-        from raftviz.tools.futures.paper_trial import session_text
-
-        show_plot = partial(self._context.show_panel, PanelId.ELECTION_TIMEOUTS)
-        self.leave_lesson_to(
-            "watch the selected election",
-            "Watch election",
-            lambda: self.open_text(session_text(trial), "the election", show_plot),
-        )
 
     def leave_lesson_to(self, purpose: str, button: str, go_on: Then) -> None:
         """Call ``go_on``, which opens another session. If this would close a lesson, ask the user first."""

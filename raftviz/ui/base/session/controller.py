@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 from functools import partial
 
+import attrs
 from PySide6.QtCore import Signal
 
 from raftviz.core.explain.captions.caption import Caption
@@ -24,6 +25,7 @@ from raftviz.core.sim.details import Details
 from raftviz.core.sim.history import Branch, Moment, Record
 from raftviz.raft.addresses import Naming
 from raftviz.raft.sentences import Text
+from raftviz.system.measured import Measured
 from raftviz.ui.base.session.explained_event import ExplainedEventFollower
 from raftviz.ui.base.session.picture_question import PictureQuestion
 from raftviz.ui.base.session.second_branch import SecondBranch
@@ -33,6 +35,15 @@ from raftviz.ui.base.session.user_actions import UserActions
 from raftviz.ui.base.session.view_updates import ViewUpdates
 
 START_CLOCK = "To start the clock, click “Clock”."
+
+
+@attrs.frozen
+class MarkedStall:
+    """A time without a successful write, which the time slider marks while it shows this branch."""
+
+    branch: Branch
+    start_us: int
+    length_us: Measured
 
 
 class SessionController(SessionSelector):
@@ -74,6 +85,7 @@ class SessionController(SessionSelector):
         """The level of detail that the option ``--detail`` has chosen. It applies to each session that the window shows."""
         self._covered: tuple[Session, Cursor, Picked | None] | None = None
         """During ``show_aside``: the open session, its position and its selection."""
+        self.marked_stall: MarkedStall | None = None
         self.actions = UserActions(self, self.refresh)
         self._shown_state = self._state
         self._shows_auto_pause = False
@@ -193,7 +205,7 @@ class SessionController(SessionSelector):
         self.pause()
         self.comparing.stop()
         self.session.on_edit = lambda _: None
-        self.session = session
+        self.session, self.marked_stall = session, None
         session.spoilers.level = self.level
         if self._chosen_speed is not None:
             session.playback.speed = self._chosen_speed

@@ -27,6 +27,7 @@ from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.branch_index import Indexes
 from raftviz.core.session.milestone_index import READ_AT_ONCE, moment_after
 from raftviz.core.session.milestones import Milestone, Priority
+from raftviz.core.sim.units import duration_words
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.hover import show_tooltip
 from raftviz.ui.base.qt.menu_keys import keep_keys
@@ -338,6 +339,14 @@ class TimeSlider(QWidget):
             )
         return breaks
 
+    def stall(self) -> QRectF | None:
+        """Return the part of the track in which writes stalled, if this run came from *Outcomes*."""
+        stall, height = self._controller.marked_stall, _TRACK * word_scale()
+        if stall is None or stall.branch is not self._moment.branch or self._move_ends:
+            return None
+        left, right = self.x_of(stall.start_us), self.x_of(stall.start_us + stall.length_us.number)
+        return QRectF(left, (self.height() - height) / 2, right - left, height)
+
     @property
     def _font(self) -> QFont:
         return changed_font(self.font(), bold=True)
@@ -355,6 +364,9 @@ class TimeSlider(QWidget):
             return bookmarks_text([bookmark], self._moment.history)
         if mark := self._mark_at(at):
             return self._sentence(mark)
+        stall, box = self._controller.marked_stall, self.stall()
+        if stall is not None and box is not None and box.contains(at):
+            return f"This stall lasts {stall.length_us.words(duration_words)}."
         words = next((words for box, words in self.breaks() if box.contains(at)), "")
         return words and f"The slider shortens this quiet period of {words}."
 
@@ -384,6 +396,10 @@ class TimeSlider(QWidget):
             breaks = [cut for cut in self.breaks() if not any(map(cut[0].intersects, names))]
             words = self._paint_terms(p, top, names + [box for box, _ in breaks], handle)
             words += self._paint_breaks(p, breaks)
+            if (stall := self.stall()) is not None:
+                p.setPen(QPen(QColor(theme.text), 2))
+                p.setBrush(Qt.BrushStyle.NoBrush)
+                p.drawRoundedRect(stall.adjusted(0, -1, 0, 1), 3, 3)
             p.setBrush(QColor(theme.surface))
             for box, name, _ in labels:
                 p.setPen(QColor(theme.link))

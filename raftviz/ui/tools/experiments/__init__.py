@@ -1,1 +1,1 @@
-"""The panel that measures elections with different election timeouts."""
+"""The *Try a setting* page: short experiments that run again when a slider moves."""

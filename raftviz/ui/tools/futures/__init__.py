@@ -1,1 +1,1 @@
-"""The panel *Futures*: how likely each continuation of a run is."""
+"""The *Outcomes* page: how long writes stall in many runs, and how likely each result is."""

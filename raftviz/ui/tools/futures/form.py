@@ -1,126 +1,194 @@
-"""The fields in which the user asks a question about the futures."""
+"""The fields in which the user says what varies, and what to observe."""
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
+from collections.abc import Sequence
 
-from raftviz.core.sim.history import Branch
-from raftviz.core.sim.units import ms
+from PySide6.QtCore import QObject, QSize, Signal
+from PySide6.QtWidgets import QLineEdit
+
+from raftviz.core.sim.units import US_PER_S, ms
 from raftviz.system.condition_syntax import MAX_CONDITION
+from raftviz.tools.futures.paper import GRAPHS, Graph
 from raftviz.tools.futures.question import DURATION_US, RUNS, FuturesQuestion
+from raftviz.tools.futures.request import OUTCOME_RUNS
+from raftviz.tools.futures.variation import VariedSetting
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import CheckBox
 from raftviz.ui.base.widgets.combo_box import ComboBox
-from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.tools.futures.sentences import seconds_words
+from raftviz.ui.base.widgets.labels import field_label
 
-KEPT = "Running timers are kept, so the server that times out first usually wins."
-DRAWN_AGAIN = "Running timers get new random values, so no server keeps a lucky advantage."
+ONLY_LUCK = VariedSetting("", "Only luck")
 
-_RUNS = (RUNS, 1_000, 10_000)
-_DURATIONS_US = (ms(500), DURATION_US, ms(10_000), ms(60_000))
-_UNTIL_LEADER, _UNTIL_LEADER_US = 0, ms(10_000)
-"""The entry for futures that end at their first election, and the longest duration of such a future."""
+_RUNS = (OUTCOME_RUNS, RUNS, 1_000, 10_000)
+_DURATIONS_US = (ms(500), DURATION_US, ms(5_000), ms(10_000), ms(30_000), ms(60_000))
+_AUTOMATIC, _UNTIL_LEADER = -1, 0
+_UNTIL_LEADER_US = ms(10_000)
+"""The longest duration of a future that ends at its first election."""
+
+_LONGEST_VALUES, _FIELD_LETTERS = 500, 27
 
 
-class FuturesForm(QWidget):
-    """The fields of a question. The panel places ``runs``, ``duration`` and ``luck`` beside its button."""
+def seconds_words(duration_us: int) -> str:
+    """Return a duration in seconds, such as “0.5 s”."""
+    return f"{duration_us / US_PER_S:g} s"
+
+
+class _TypedField(QLineEdit):
+    """A field with room for a short list. ``entered`` is emitted when the user finishes a change."""
+
+    entered = Signal()
+
+    def __init__(self, name: str, longest: int, tip: str) -> None:
+        super().__init__()
+        self.setAccessibleName(name)
+        self.setMaxLength(longest)
+        self.setToolTip(tip)
+        self.editingFinished.connect(self._finish)
+
+    def _finish(self) -> None:
+        if self.isModified():
+            self.setModified(False)
+            self.entered.emit()
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        width = _FIELD_LETTERS * self.fontMetrics().horizontalAdvance("0")
+        return QSize(width, super().sizeHint().height())
+
+
+class OutcomesForm(QObject):
+    """Owns the fields, which the page places, and keeps them consistent."""
 
     changed = Signal()
-    """Emitted when the user has chosen another value."""
-    submitted = Signal()
-    """Emitted when the user presses Enter in the condition, or chooses a branch to compare with."""
+    """Emitted when the user has changed a choice."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.runs = ComboBox("Number of futures", [(f"{n:,} runs", n) for n in _RUNS], RUNS)
+        self.is_about_moment = False
+        """Whether runs continue the moment as it is: they repeat no failure, and add no writes."""
+        self.has_choice = False
+        """Whether someone has chosen what varies. Until then, the page suggests it."""
+        self._choices: list[VariedSetting | Graph] = []
+        self._typed: dict[str, str] = {}
+        self.varied = ComboBox()
+        self.label = field_label("Vary", self.varied)
+        self.values = _TypedField(
+            "Values", _LONGEST_VALUES, "Separate the values with commas, and press Enter."
+        )
+        self.runs = ComboBox("Runs in each row", [(f"{n:,} runs", n) for n in _RUNS])
         lengths = [(f"for {seconds_words(time_us)}", time_us) for time_us in _DURATIONS_US]
-        lengths.append(("until elected", _UNTIL_LEADER))
-        self.duration = ComboBox("Length of each future", lengths, DURATION_US)
+        self.duration = ComboBox(
+            "Watched time", [("", _AUTOMATIC), *lengths, ("until elected", _UNTIL_LEADER)]
+        )
         self.duration.setToolTip(
-            "How long each future runs. With “until elected”, it ends\nas soon as there's a new leader, or "
+            "How long each run is watched. With “until elected”, it ends\nas soon as there's a new leader, or "
             f"after {seconds_words(_UNTIL_LEADER_US)}."
         )
+        self.show_automatic(DURATION_US)
         self.luck = CheckBox("Was it luck?")
         self.luck.setToolTip(
-            "Pick new random values for election timers that are already running.\nA new timer never expires "
-            "before the futures start."
+            "Continue from this moment, and pick new random values\nfor election timers that are already running."
         )
-        self.timers = text_label(KEPT, tone="muted")
-        self.luck.toggled.connect(lambda on: self.timers.setText(DRAWN_AGAIN if on else KEPT))
-        self.condition = QLineEdit()
-        self.condition.setMaxLength(MAX_CONDITION)
-        self.condition.setAccessibleName("Condition")
+        self.condition = _TypedField(
+            "Condition",
+            MAX_CONDITION,
+            "Count the runs where a condition becomes true, such as candidates >= 2 or\n"
+            'committed("x=1"). The “Find a moment” dialog lists what you can use in a condition.',
+        )
         self.condition.setPlaceholderText("Condition, such as leader == S2")
-        self.condition.setToolTip(
-            "Count the futures where a condition becomes true, such as candidates >= 2 or\n"
-            'committed("x=1"). The “Find a moment” dialog lists what you can use in a condition.'
-        )
-        self.other = ComboBox("Branch to compare with")
-        self.other.setSizeAdjustPolicy(
-            QComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
-        )
-        self._others: list[tuple[Branch, str]] | None = None
-        parts = self.timers, 2, self.condition, self.other
-        column_layout(self, *parts, margins=0, spacing=4)
+        self.varied.activated.connect(self._follow_varied)
+        self.values.entered.connect(self._follow_values)
         for signal in (self.runs.activated, self.duration.activated, self.luck.clicked):
-            signal.connect(lambda _: self.changed.emit())
-        self.other.activated.connect(lambda _: self.submitted.emit())
-        self.condition.returnPressed.connect(self.submitted)
+            signal.connect(self._follow_details)
+        self.condition.entered.connect(self.changed)
 
     @property
-    def question(self) -> FuturesQuestion:
-        """The question in the fields."""
-        duration_us = self.duration.currentData()
+    def choice(self) -> VariedSetting | Graph:
+        """The setting that varies, or the graph of the paper."""
+        return self._choices[self.varied.currentIndex()] if self._choices else ONLY_LUCK
+
+    @property
+    def duration_us(self) -> int | None:
+        """The watched time, or None if raftviz should choose it."""
+        chosen = self.duration.currentData()
+        return None if chosen == _AUTOMATIC else chosen or _UNTIL_LEADER_US
+
+    @property
+    def question_about_moment(self) -> FuturesQuestion:
+        """The question in the fields, if ``is_about_moment``."""
         return FuturesQuestion(
             runs=self.runs.currentData(),
-            duration_us=duration_us or _UNTIL_LEADER_US,
+            duration_us=self.duration_us or DURATION_US,
             fresh_timers=self.luck.isChecked(),
             condition=self.condition.text(),
-            until_leader=duration_us == _UNTIL_LEADER,
+            until_leader=self.duration.currentData() == _UNTIL_LEADER,
         )
 
-    @property
-    def compared(self) -> Branch | None:
-        """The branch to compare with, or None."""
-        at = self.other.currentIndex()
-        return self._others[at - 1][0] if self._others and at > 0 else None
+    def offer(self, settings: Sequence[VariedSetting]) -> None:
+        """Offer the settings of a cluster, and keep the choice if it's among them."""
+        choices, title = [ONLY_LUCK, *settings, *GRAPHS], self.choice.title
+        if choices != self._choices:
+            self._choices = choices
+            self.varied.clear()
+            self.varied.addItems([setting.title for setting in (ONLY_LUCK, *settings)])
+            self.varied.addItems([f"Figure 16: {graph.title}" for graph in GRAPHS])
+            self.choose(title)
 
-    def compare_with(self, branch: Branch | None) -> None:
-        """Choose the branch to compare with."""
-        branches = [other_branch for other_branch, _ in self._others or ()]
-        self.other.setCurrentIndex(branches.index(branch) + 1 if branch in branches else 0)
+    def choose(self, title: str) -> None:
+        """Vary the setting with this title, or repeat the graph with it."""
+        titles = [choice.title for choice in self._choices]
+        self.varied.setCurrentIndex(titles.index(title) if title in titles else 0)
+        choice = self.choice
+        if choice is not ONLY_LUCK:
+            self.set_about_moment(is_about_moment=False)
+        is_setting = isinstance(choice, VariedSetting)
+        if isinstance(choice, VariedSetting):
+            self.values.setText(self._typed.get(choice.key) or choice.suggested)
+        self.values.setVisible(is_setting and choice is not ONLY_LUCK)
+        self.luck.setVisible(choice is ONLY_LUCK)
+        self.duration.setVisible(is_setting)
+        self.condition.setVisible(is_setting)
 
-    def offer(self, others: list[tuple[Branch, str]]) -> None:
-        """Let the user compare with these branches, which come with their titles."""
-        chosen = self.compared
-        if others != self._others:
-            self._others = others
-            self.other.clear()
-            self.other.addItem("Compare with a branch…")
-            self.other.addItems([f"Compare with “{name}”" for _, name in others])
-            self.other.setVisible(bool(others))
-            self.compare_with(chosen)
+    def set_about_moment(self, *, is_about_moment: bool) -> None:
+        """Set whether runs continue the moment as it is. Such runs are quicker, so there are more of them."""
+        old, new = (0, 1) if is_about_moment else (1, 0)
+        if is_about_moment != self.is_about_moment and self.runs.currentIndex() == old:
+            self.runs.setCurrentIndex(new)
+        self.is_about_moment = is_about_moment
+        if is_about_moment:
+            self.choose(ONLY_LUCK.title)
+            return
+        self.luck.setChecked(False)
+        if self.duration.currentData() == _UNTIL_LEADER:
+            self.duration.setCurrentIndex(0)
+
+    def show_automatic(self, duration_us: int) -> None:
+        """Say which watched time raftviz has chosen."""
+        self.duration.setItemText(0, f"for {seconds_words(duration_us)} (auto)")
 
     def show_question(self, question: FuturesQuestion) -> None:
-        """Fill the fields. If they do not offer a number or a duration, choose the next higher one."""
-        runs = next((run for run in _RUNS if run >= question.runs), _RUNS[-1])
-        enough = (
-            duration_us for duration_us in _DURATIONS_US if duration_us >= question.duration_us
-        )
-        duration_us = _UNTIL_LEADER if question.until_leader else next(enough, _DURATIONS_US[-1])
-        self.runs.setCurrentIndex(self.runs.findData(runs))
-        self.duration.setCurrentIndex(self.duration.findData(duration_us))
+        """Ask about the moment. If the fields don't offer a number or a duration, choose the next higher one."""
+        self.set_about_moment(is_about_moment=True)
+        runs = next((runs for runs in _RUNS if runs >= question.runs), self.runs.currentData())
+        enough = (time_us for time_us in _DURATIONS_US if time_us >= question.duration_us)
+        duration = _UNTIL_LEADER if question.until_leader else next(enough, _DURATIONS_US[-1])
+        self.runs.setCurrentIndex(max(0, self.runs.findData(runs)))
+        is_usual = duration == DURATION_US
+        self.duration.setCurrentIndex(0 if is_usual else self.duration.findData(duration))
         self.luck.setChecked(question.fresh_timers)
         self.condition.setText(question.condition)
-        self.compare_with(None)
 
-    def ask_about_luck(self, election_us: int) -> None:
-        """Draw the timers again, and make the futures much longer than an election that took this time."""
-        self.luck.setChecked(True)
-        self.condition.clear()
-        self.compare_with(None)
-        if self.question.duration_us < 2 * election_us:
-            enough = (
-                duration_us for duration_us in _DURATIONS_US if duration_us >= 2 * election_us
-            )
-            self.duration.setCurrentIndex(self.duration.findData(next(enough, _DURATIONS_US[-1])))
+    def _follow_varied(self) -> None:
+        self.has_choice = True
+        self.choose(self.choice.title)
+        self.changed.emit()
+
+    def _follow_values(self) -> None:
+        if isinstance(choice := self.choice, VariedSetting):
+            self.has_choice, self._typed[choice.key] = True, self.values.text()
+            self.changed.emit()
+
+    def _follow_details(self) -> None:
+        is_until_leader = self.duration.currentData() == _UNTIL_LEADER
+        if self.luck.isChecked() or is_until_leader:
+            self.set_about_moment(is_about_moment=True)
+        self.changed.emit()

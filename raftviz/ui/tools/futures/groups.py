@@ -1,4 +1,4 @@
-"""Calculates the groups that the panel shows: a section for each question, and a bar for each branch."""
+"""Calculates the groups that the page shows below its table: a section for each question, and a count for each row."""
 
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
@@ -10,13 +10,13 @@ from raftviz.core.properties.properties import PROPERTIES, RESTATED_RULES, Prope
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import servers_with_lost_data
 from raftviz.core.sim.proven_rules import proof_at
-from raftviz.core.sim.units import US_PER_MS, ms_words
 from raftviz.raft.sentences import say
 from raftviz.system.plurals import counted
 from raftviz.tools.futures.outcome import FollowedFate, Outcome
 from raftviz.tools.futures.question import FollowedCommand, FollowedEntry
 from raftviz.tools.futures.share import Share
-from raftviz.tools.futures.summary import FutureGroup, HistogramBin, Summary
+from raftviz.tools.futures.summary import FutureGroup, Summary
+from raftviz.tools.futures.variation import SERVERS
 
 NO_NEW_LEADER = "None"
 WON = "won"
@@ -24,9 +24,6 @@ WON = "won"
 
 _TERMS = 4
 """The futures whose election takes at least this number of terms are one group."""
-
-_BINS = 24
-"""The highest number of bars that a branch has in the histogram."""
 
 _FATES = {
     FollowedFate.COMMITTED: "Committed",
@@ -36,7 +33,7 @@ _FATES = {
 
 
 class SectionKind(Enum):
-    """What a section is about. The panel shows the sections in this order."""
+    """What a section is about. The page shows the sections in this order."""
 
     CONDITION = auto()
     FATE = auto()
@@ -45,12 +42,11 @@ class SectionKind(Enum):
     OLD_LEADER = auto()
     LEADERS = auto()
     TERMS = auto()
-    TIME = auto()
 
 
 @attrs.frozen
 class TypicalRun:
-    """The run that a click opens. ``side`` is the index of its origin, and ``name`` that of its branch.
+    """The run that a click opens. ``side`` is the index of its summary, and ``name`` that of its branch.
 
     ``sought`` is the name of a violated property, or a condition that becomes true, or "".
     """
@@ -63,21 +59,19 @@ class TypicalRun:
 
 
 @attrs.frozen
-class GroupBar:
-    """A group of the futures of one branch. If the group is empty, it has no ``run``."""
+class GroupCount:
+    """A group of the runs of one row. If the group is empty, it has no ``run``."""
 
     share: Share
     run: TypicalRun | None
-    is_violation: bool = False
 
 
 @attrs.frozen
 class Group:
-    """A row of a section, with one bar for each branch. No other row of the section has its title."""
+    """A row of a section, with a count for each row of the table. No other row of the section has its title."""
 
     title: str
-    bars: tuple[GroupBar, ...]
-    is_marked: bool = False
+    counts: tuple[GroupCount, ...]
 
 
 @attrs.frozen
@@ -92,7 +86,7 @@ def only_differs(checked: Property, summaries: Sequence[Summary], moment: Moment
     """Return whether a violation in the futures of one branch is a safe difference from Raft."""
     return (
         checked in RESTATED_RULES
-        and len(summaries) == 1
+        and (len(summaries) == 1 or summaries[0].question.varied not in ("", SERVERS))
         and proof_at(moment.history, moment.branch, moment.count) is not None
         and not servers_with_lost_data(moment.state.hosts.values())
     )
@@ -104,7 +98,7 @@ def hides_violations(moment: Moment) -> bool:
 
 
 def violated_properties(summaries: Sequence[Summary], moment: Moment) -> dict[Property, str]:
-    """Return the violated properties that the panel may show, with titles. Numbers replace hidden names."""
+    """Return the violated properties that the page may show, with titles. Numbers replace hidden names."""
     titles: dict[Property, str] = {}
     for checked in () if hides_violations(moment) else PROPERTIES:
         if any(checked.name in summary.violations for summary in summaries):
@@ -125,7 +119,7 @@ def followed_words(followed: FollowedEntry | FollowedCommand, moment: Moment) ->
 def sections_of(
     summaries: Sequence[Summary], moment: Moment, winner: int | None = None
 ) -> dict[SectionKind, Section]:
-    """Return the sections that have something to show, except the histogram."""
+    """Return the sections that have something to show."""
     question = summaries[0].question
     titles = {
         SectionKind.CONDITION: f"Is “{question.condition.strip()}” true?",
@@ -139,37 +133,12 @@ def sections_of(
     }
     groups: dict[SectionKind, list[Group]] = {}
     for row in (*_asked_rows(summaries, moment), *_leader_rows(summaries, moment, winner)):
-        bars = tuple(
-            _bar(side, group or FutureGroup(Share(0, summary.runs), None), row)
+        counts = tuple(
+            _count(side, group or FutureGroup(Share(0, summary.runs), None), row)
             for side, (summary, group) in enumerate(zip(summaries, row.groups, strict=True))
         )
-        groups.setdefault(row.topic, []).append(Group(row.title, bars, row.is_marked))
+        groups.setdefault(row.topic, []).append(Group(row.title, counts))
     return {topic: Section(titles[topic] or "", tuple(rows)) for topic, rows in groups.items()}
-
-
-def histograms_of(summaries: Sequence[Summary]) -> list[tuple[HistogramBin, ...]]:
-    """Return the histogram of each branch. They have the same bins, which begin at 0 ms."""
-    longest_us = max(summary.outcomes[-1].without_leader_us for summary in summaries)
-    return [summary.histogram_over(0, longest_us, _BINS) for summary in summaries]
-
-
-def histogram_bars(side: int, bins: Sequence[HistogramBin]) -> tuple[GroupBar, ...]:
-    """Return the bars of one branch's finished futures in the histogram."""
-    names = (
-        f"no leader for {histogram_bin.from_us // US_PER_MS:,}–{ms_words(histogram_bin.to_us)}"
-        for histogram_bin in bins
-    )
-    rows = (_GroupRow(SectionKind.TIME, "", name, ()) for name in names)
-    return tuple(
-        _bar(side, histogram_bin.group, row) for histogram_bin, row in zip(bins, rows, strict=True)
-    )
-
-
-def unfinished_bar(side: int, summary: Summary) -> GroupBar:
-    """Return the bar of one branch's futures that end without a leader."""
-    return _bar(
-        side, summary.unfinished, _GroupRow(SectionKind.TIME, "", "no leader at the end", ())
-    )
 
 
 @attrs.frozen
@@ -181,13 +150,12 @@ class _GroupRow:
     name: str
     groups: Sequence[FutureGroup | None]
     sought: str = ""
-    is_marked: bool = False
 
 
-def _bar(side: int, group: FutureGroup, row: _GroupRow) -> GroupBar:
+def _count(side: int, group: FutureGroup, row: _GroupRow) -> GroupCount:
     typical = group.typical
     run = TypicalRun(side, typical, row.name, row.topic, row.sought) if typical else None
-    return GroupBar(group.share, run, row.topic is SectionKind.VIOLATIONS)
+    return GroupCount(group.share, run)
 
 
 def _asked_rows(summaries: Sequence[Summary], moment: Moment) -> Iterator[_GroupRow]:
@@ -222,7 +190,7 @@ def _leader_rows(
         name, has_won = moment.naming.name(server), server == winner
         title = f"{name} ({WON})" if has_won else name
         wins = [summary.leaders.get(server) for summary in summaries]
-        yield _GroupRow(SectionKind.LEADERS, title, f"{name} wins", wins, is_marked=has_won)
+        yield _GroupRow(SectionKind.LEADERS, title, f"{name} wins", wins)
     without = [summary.leaders[None] for summary in summaries]
     if any(group.share.count for group in without):
         yield _GroupRow(SectionKind.LEADERS, NO_NEW_LEADER, "no new leader", without)

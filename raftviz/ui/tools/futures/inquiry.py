@@ -1,4 +1,4 @@
-"""One question about the futures of one branch, or of two branches at the same time."""
+"""One question of the page while it runs: about one branch, two branches, or the paper's experiment."""
 
 import time
 from collections.abc import Sequence
@@ -17,7 +17,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Branch, Moment
 from raftviz.raft.messages import ClientRequest
 from raftviz.system.platforms.installation import usable_cpus
-from raftviz.tools.futures.computation import SLICE_S, Futures
+from raftviz.tools.futures.computation import SLICE_S, Futures, PaperRuns, RowRuns
+from raftviz.tools.futures.paper import Graph, PaperQuestion
 from raftviz.tools.futures.question import (
     OF_REAL_CLUSTER,
     FollowedCommand,
@@ -25,7 +26,7 @@ from raftviz.tools.futures.question import (
     FuturesError,
     FuturesQuestion,
 )
-from raftviz.tools.futures.summary import Summary
+from raftviz.tools.futures.rows import Row
 
 OF_FILE = "only a simulated cluster can keep running, so recordings and logs have no futures"
 OPEN_QUESTION = "futures would reveal the answer, so answer the lesson's question first"
@@ -57,10 +58,22 @@ class Origin:
         branch, moment = self.branch, self.moment
         return not branch.hidden and branch.shared_with(moment.branch) >= moment.count
 
+    def has_actions_of(self, session: Session) -> bool:
+        """Return whether a session shows a moment with the same actions behind it, at any time."""
+        ours, theirs = self.moment, session.moment
+        number = latest_action(ours)
+        is_same = session is self.session and number == latest_action(theirs)
+        return is_same and theirs.branch.shared_with(ours.branch) > number
+
     def is_shown_by(self, session: Session) -> bool:
         """Return whether a session shows exactly this moment."""
         place = self.branch, self.moment.count, self.moment.time_us
         return (session.branch, session.count, session.time_us) == place
+
+
+def latest_action(moment: Moment) -> int:
+    """Return the number of the event with the latest action before a moment, or -1."""
+    return max(moment.branch.act_numbers(0, moment.count), default=-1)
 
 
 def obstacle_in(session: Session) -> str:
@@ -100,38 +113,68 @@ def followed_in(moment: Moment, picked: Picked | None) -> FollowedEntry | Follow
 
 
 class Inquiry:
-    """Simulates the futures of one or two origins. It is a ``Computation`` for a ``BackgroundJob``.
+    """Simulates the rows of a table. It is a ``Computation`` for a ``BackgroundJob``. Raises FuturesError.
 
-    ``winner`` is the server that has really won the next election, or None. Raises FuturesError.
+    Two origins give one row each. The paper's experiment has a ``graph`` instead of origins, and takes only the
+    number of runs from the question. ``winner`` is the server that has really won the next election, or None.
     """
 
     def __init__(
-        self, origins: Sequence[Origin], question: FuturesQuestion, winner: int | None = None
+        self,
+        origins: Sequence[Origin],
+        question: FuturesQuestion,
+        winner: int | None = None,
+        graph: Graph | None = None,
     ) -> None:
-        if obstacle := obstacle_in(origins[0].session):
-            raise FuturesError(obstacle)
-        self.origins, self.question, self.winner = tuple(origins), question, winner
-        jobs = max(1, (usable_cpus() - 1) // len(origins))  # The window keeps one core.
-        self._sides = [
+        self.origins, self.question, self.winner, self.graph = (
+            tuple(origins),
+            question,
+            winner,
+            graph,
+        )
+        jobs = max(1, (usable_cpus() - 1) // max(1, len(origins)))  # The window keeps one core.
+        self._sides: list[RowRuns] = [
             Futures(origin.moment, origin.session.checker, question, jobs=jobs)
             for origin in origins
         ]
+        if graph is not None:
+            self._sides.append(PaperRuns(PaperQuestion(graph.ranges, question.runs), jobs=jobs))
         self._reported_s = float("-inf")
         self._reported = 0
 
     @property
-    def summaries(self) -> list[Summary]:
-        """The results so far, for each origin. The list is empty until each origin has a result."""
-        has_results = all(side.finished for side in self._sides)
-        return [side.summary for side in self._sides] if has_results else []
+    def is_about_moment(self) -> bool:
+        """Whether the runs continue a moment as it is. They have no writes that could stall."""
+        return self.graph is None and not self.question.load
+
+    @property
+    def rows(self) -> list[Row]:
+        """The rows, with the runs that have finished so far."""
+        return [row for side in self._sides for row in side.rows]
+
+    @property
+    def labels(self) -> list[str]:
+        """What the page calls each row."""
+        if self.is_about_moment:
+            return [origin.title for origin in self.origins]
+        return [row.label for row in self.rows]
+
+    def origin_of(self, row: int) -> Origin:
+        """Return the origin of the row with this index."""
+        return self.origins[row if self.is_about_moment else 0]
 
     @property
     def finished(self) -> int:
-        """The number of futures that have finished, of all origins together."""
+        """The number of runs that have finished, in all rows together."""
         return sum(side.finished for side in self._sides)
 
-    def poll(self) -> list[Summary] | str | None:
-        """Simulate for a part of a frame, and sometimes return the results so far.
+    @property
+    def total(self) -> int:
+        """The number of runs in all rows together."""
+        return sum(side.total for side in self._sides)
+
+    def poll(self) -> list[Row] | str | None:
+        """Simulate for a part of a frame, and sometimes return the rows so far.
 
         At the end, return an error message, or an empty text if no error has occurred.
         """
@@ -147,10 +190,8 @@ class Inquiry:
         now_s, pause_s = time.monotonic(), _REPORT_WHILE_PLAYING_S if is_playing else _REPORT_S
         if self.finished == self._reported or now_s - self._reported_s < pause_s:
             return None
-        summaries = self.summaries
-        if summaries:
-            self._reported_s, self._reported = now_s, self.finished
-        return summaries or None
+        self._reported_s, self._reported = now_s, self.finished
+        return self.rows
 
     def stop(self) -> None:
         """Stop all work. The results remain."""

@@ -1,31 +1,40 @@
-"""The panel *Futures*: simulates many continuations of a moment, and groups them by their outcomes."""
+"""The page *Outcomes*: repeats a failure or continues a moment many times, and shows a table of the runs."""
+
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
 
 import attrs
-from PySide6.QtCore import QSize, Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QWidget
 
 from raftviz.core.explain.findings.election_start import election_start
-from raftviz.core.explain.history.branch_titles import branch_title
 from raftviz.core.properties.check_context import log_holds
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
-from raftviz.core.sim.history import Branch, Moment
-from raftviz.tools.futures.question import FollowedEntry, FuturesError, FuturesQuestion
-from raftviz.tools.futures.summary import Summary
-from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.session.controller import SessionController
+from raftviz.core.sim.history import Moment
+from raftviz.system.atomic_write import write_atomically
+from raftviz.tools.futures.failure import failure_before
+from raftviz.tools.futures.paper import GRAPHS, Graph
+from raftviz.tools.futures.question import DURATION_US, FollowedEntry, FuturesError, FuturesQuestion
+from raftviz.tools.futures.request import outcomes_question
+from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.variation import varied_settings
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.player import FRAME_MS
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
+from raftviz.ui.base.widgets.buttons import link_button, option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
-from raftviz.ui.base.widgets.labels import LinkLabel
-from raftviz.ui.base.widgets.layouts import PageArea, column_layout
+from raftviz.ui.base.widgets.labels import text_label
+from raftviz.ui.base.widgets.layouts import PageArea, column_layout, order_focus, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
-from raftviz.ui.tools.futures.form import FuturesForm
-from raftviz.ui.tools.futures.groups import TypicalRun
+from raftviz.ui.tools.futures import contents, sentences
+from raftviz.ui.tools.futures.form import ONLY_LUCK, OutcomesForm
+from raftviz.ui.tools.futures.groups import SectionKind, TypicalRun, hides_violations, sections_of
 from raftviz.ui.tools.futures.inquiry import (
     Inquiry,
     Origin,
@@ -33,97 +42,116 @@ from raftviz.ui.tools.futures.inquiry import (
     obstacle_in,
     origin_beside,
 )
-from raftviz.ui.tools.futures.results import ResultsView
-from raftviz.ui.tools.futures.sentences import origin_sentence
-from raftviz.ui.tools.futures.typical_run import open_run
+from raftviz.ui.tools.futures.opened_runs import BACK, OpenedRuns
+from raftviz.ui.tools.futures.results import GroupCounts, OutcomeTable
 
-EMPTY = (
-    "Press Simulate to run the cluster from this moment many times, with different random numbers each time. "
-    "You'll see how likely each outcome is."
-)
+EMPTY = "Click Simulate to run the cluster many times, with different random numbers each time."
 CANCELLED = "You canceled the simulation. These results are from the runs that finished."
+OUTDATED = "Your run has changed, so these results are outdated. Click Simulate to update them."
+ELSEWHERE = "These results are for a different moment. Click Simulate to update them."
 NOT_ELECTED = "this leader wasn't elected during this run"
+TO_MOMENT, TO_STALLS = "Who wins from this moment?", "How long do writes stall?"
 
-_FORM_LETTERS, _WIDE_LETTERS = 32, 72
-"""In a panel that is wide enough, the form is beside the results. Both widths are numbers of digits."""
+_ABOUT_LEADERS = (SectionKind.OLD_LEADER, SectionKind.LEADERS, SectionKind.TERMS)
 
 
-class FuturesView(JobPanel):
-    """Asks for a question, and shows its results while they arrive."""
+class OutcomesView(JobPanel):
+    """Asks what varies, and shows the results while they arrive.
+
+    ``wanted`` returns the title of the graph or the question that a lesson's task waits for, or None.
+    """
 
     measured = Signal(object, object)
-    """Emitted with the moment and the question when all its futures have been simulated."""
+    """Emitted with the moment and the question when all its runs have been simulated."""
+    graph_measured = Signal(str)
+    """Emitted with the title of a graph of the paper when all its runs have been simulated."""
 
-    def __init__(self, controller: SessionController) -> None:
-        super().__init__(BackgroundJob(lambda inquiry: inquiry, FRAME_MS), "Simulated futures")
-        self._controller = controller
+    def __init__(
+        self, context: AppContext, wanted: Callable[[], str | FuturesQuestion | None]
+    ) -> None:
+        super().__init__(BackgroundJob(lambda inquiry: inquiry, FRAME_MS), "Simulated runs")
+        self._context, self._controller, self._wanted = context, context.controller, wanted
         self.inquiry: Inquiry | None = None
         """The question whose results are shown, or None."""
+        self._task: str | FuturesQuestion | None = None
         self._asked_at: Cursor | None = None
-        """Where the user was when asking. The futures of an election begin earlier."""
-        self._opened: dict[TypicalRun, Branch] = {}
-        self._message = ""
+        """Where the user was when asking. The runs of an election begin earlier."""
+        self._error, self._is_open = "", False
         self._seen: tuple[object, ...] = ()
-        self.form, self.results = FuturesForm(), ResultsView()
-        self.form.changed.connect(self._follow_form)
-        self.form.submitted.connect(self._ask_again)
-        self.results.run_picked.connect(self.open_run)
-        self.results.origin_wanted.connect(self._go_to_origin)
+        self.form, self.opened = OutcomesForm(), OpenedRuns(context)
+        self.form.changed.connect(self._ask_again)
+        self._controller.session_changed.connect(self.opened.forget)
         self._lay_out()
-        self._show_state()
+        self.form.offer(varied_settings(self._controller.session.moment))
 
     def _lay_out(self) -> None:
-        self._fields = (self.button, self.form.runs, self.form.duration, self.form.luck)
-        row = FlowRow(*self._fields)
-        self.button.setProperty("small", "true")
+        form = self.form
+        self.origin, self.answer = text_label(), text_label(bold=True)
+        self.notes, self.explanation = text_label(), text_label(tone="muted")
+        self.table, self.counts = OutcomeTable(), GroupCounts(self._open_typical)
+        self.table.run_picked.connect(self.open_run)
+        self.back = option_button(BACK, self._go_back)
+        self.other_question = link_button(TO_MOMENT, self._ask_other_question)
+        self.copy = link_button("Copy table", self._copy)
+        self.save = link_button("Save as CSV…", self._ask_for_file)
+        for button in (self.button, self.back):
+            button.setProperty("small", "true")
         policy = self.bar.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
         self.bar.setSizePolicy(policy)
         self.bar.setFixedHeight(4)
+        fields = FlowRow(
+            form.label, form.varied, form.values, form.runs, form.duration, form.luck, self.button
+        )
+        self.results, self._state = QWidget(), QWidget()
+        self._above = column_layout(
+            self.results,
+            self.answer,
+            self.table,
+            self.notes,
+            self.explanation,
+            margins=0,
+            spacing=6,
+        )
+        row_layout(self._state, (self.told, 1), self.back, margins=0)
+        more = FlowRow(self.copy, self.save, self.other_question, form.condition, spacing=12)
         page, self.area = QWidget(), PageArea()
-        self._left = QWidget()
-        column_layout(self._left, self.form, None, margins=0)
-        self.possible = LinkLabel(wordWrap=True)
-        self.possible.show_html(
-            "Futures show what's likely. The <a href=\"answers\">Selection</a> panel proves what's possible."
-        )
-        right = column_layout(
-            None, self.told, self.results, self.possible, None, margins=0, spacing=8
-        )
-        self._parts = column_layout(page, self._left, (right, 1), margins=(12, 0, 6, 10), spacing=8)
+        column_layout(page, self.results, more, None, margins=(12, 0, 10, 6), spacing=6)
         self.area.setWidget(page)
-        top = column_layout(None, row, self.bar, margins=(12, 8, 6, 2), spacing=3)
-        column_layout(self, top, (self.area, 1), margins=0, spacing=0)
+        top = column_layout(None, self.origin, fields, self.bar, margins=(12, 6, 10, 0), spacing=3)
+        below = column_layout(None, self._state, margins=(12, 2, 10, 2))
+        column_layout(self, top, (self.area, 1), below, margins=0, spacing=0)
         self.setFocusProxy(self.button)
-
-    @guarded
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """If the panel is wide, show the form beside the results."""
-        super().resizeEvent(event)
-        digit = self.fontMetrics().horizontalAdvance("0")
-        is_wide, directions = self.width() >= _WIDE_LETTERS * digit, QBoxLayout.Direction
-        self._parts.setDirection(directions.LeftToRight if is_wide else directions.TopToBottom)
-        self._left.setMaximumWidth(_FORM_LETTERS * digit if is_wide else self.width())
-
-    @guarded(default=QSize(400, 640))
-    def sizeHint(self) -> QSize:
-        """Return a size that shows the form and the first results."""
-        return QSize(400, 640)
 
     # Display
 
-    def show_session(self, session: Session) -> None:
-        """Remove results whose moment no longer exists, and say if the window shows another moment."""
-        inquiry, obstacle = self.inquiry, obstacle_in(session)
-        sessions = (session, self._compared_session)
-        origins = inquiry.origins if inquiry else ()
-        if obstacle or not all(o.session in sessions and o.exists for o in origins):
+    def show_seen(self, *, seen: bool) -> None:
+        """Start when the page opens, unless a lesson or a slide leads the way. Stop when it closes."""
+        was_open, self._is_open = self._is_open, seen
+        if was_open and not seen and self.job.runs:
             self._forget()
-        elif self._seen and self._seen[0] is not session.history:
-            self._message = ""
-        self.form.offer(self._other_branches())
-        names = [origin.title for origin in origins]
-        seen = (session.history, obstacle, names, self.inquiry, self._is_at_origin)
+        is_due = self.inquiry is None or self._outdated
+        if seen and not was_open and is_due and not self._context.arrangement.situation.has_text:
+            self.begin()
+
+    def show_session(self, session: Session) -> None:
+        """Remove results whose moment no longer exists, and say if they are outdated."""
+        origins = self.inquiry.origins if self.inquiry else ()
+        sessions = (session, self._controller.own_session, self._compared_session)
+        if not all(
+            it.session in sessions and it.exists and not obstacle_in(it.session) for it in origins
+        ):
+            self._forget()
+        self._follow_task()
+        if self._seen and self._seen[0] is not session.history:
+            self._error = ""
+        seen = (
+            session.history,
+            obstacle_in(session),
+            self.inquiry,
+            self._outdated,
+            self.opened.shown,
+        )
         if seen != self._seen:
             self._seen = seen
             self._show_state()
@@ -131,65 +159,130 @@ class FuturesView(JobPanel):
     def set_theme(self, theme: Theme) -> None:
         """Apply the colors of ``theme``."""
         super().set_theme(theme)
-        self.results.set_theme(theme)
+        self.table.set_theme(theme)
+
+    def _follow_task(self) -> None:
+        """Prepare the fields for a lesson's new task, and leave to the student what it asks for."""
+        task = self._wanted()
+        if task != self._task and isinstance(task, str):
+            self.form.has_choice = True
+            self.form.choose(task)
+        elif task != self._task and task is not None:
+            self.form.set_about_moment(is_about_moment=True)
+        self._task = task
+
+    @property
+    def _outdated(self) -> str:
+        """Why the results don't describe what the window shows, or ""."""
+        inquiry, session = self.inquiry, self._controller.session
+        if (
+            inquiry is None
+            or not inquiry.origins
+            or self.opened.shown
+            or session.cursor == self._asked_at
+        ):
+            return ""
+        if not any(origin.has_actions_of(session) for origin in inquiry.origins):
+            return ELSEWHERE if inquiry.is_about_moment else OUTDATED
+        is_shown = any(origin.is_shown_by(session) for origin in inquiry.origins)
+        return "" if is_shown or inquiry.question.failure else ELSEWHERE
 
     def _show_state(self) -> None:
-        runs, obstacle = self.job.runs, obstacle_in(self._controller.session)
-        summaries = self.inquiry.summaries if self.inquiry else []
+        inquiry, runs, outdated = self.inquiry, self.job.runs, self._outdated
+        is_paper = isinstance(self.form.choice, Graph)
+        obstacle = "" if is_paper else obstacle_in(self._controller.session)
         self.button.setText("Cancel" if runs else "Simulate")
-        set_style_property(self.button, "primary", "false" if runs else "true")
-        for widget in self._fields:
-            widget.setEnabled(not obstacle)
-        self._left.setVisible(not obstacle)
+        self.button.setEnabled(not obstacle)
+        is_cut_short = inquiry is not None and not runs and inquiry.finished < inquiry.total
+        is_due = inquiry is None or is_cut_short or bool(outdated)
+        set_style_property(self.button, "primary", "true" if is_due and not runs else "false")
         self.bar.setVisible(runs)
-        waiting = origin_sentence(self.inquiry) if self.inquiry else EMPTY
-        told = as_sentence(obstacle) or self._message or ("" if summaries else waiting)
-        is_error = told == self._message != CANCELLED
-        set_style_property(self.told, "tone", "broken" if is_error else "muted")
-        self.told.setText(told)
-        self.told.setVisible(bool(told))
-        self.results.show_place(is_at_origin=self._is_at_origin)
-        self._show_results(summaries)
+        problem = as_sentence(obstacle or self._error)
+        self.origin.setText(sentences.origin_sentence(inquiry) if inquiry else problem or EMPTY)
+        set_style_property(self.origin, "tone", "broken" if self._error else "")
+        self.other_question.setText(TO_STALLS if self.form.is_about_moment else TO_MOMENT)
+        self.other_question.setVisible(not is_paper and not obstacle)
+        self.results.setVisible(inquiry is not None)
+        self.results.setEnabled(outdated != OUTDATED)
+        moments = [origin.moment for origin in inquiry.origins] if inquiry else []
+        is_secret = any(hides_violations(it) or not it.names_properties for it in moments)
+        for button in (self.copy, self.save):
+            button.setVisible(inquiry is not None and not is_secret)
+        self._show_place(outdated or (CANCELLED if is_cut_short else ""))
 
-    def _show_results(self, summaries: list[Summary]) -> None:
-        if self.inquiry is not None and summaries:
-            self.results.show_results(self.inquiry, summaries)
-        self.results.setVisible(bool(summaries))
-
-    def _show_progress(self, summaries: list[Summary]) -> None:
-        self.bar.setValue(sum(summary.runs for summary in summaries))
-        if self.results.isHidden():
-            self._show_state()
+    def _show_place(self, warning: str) -> None:
+        """Say which run the window shows, and offer the way back."""
+        run, words = self.opened.shown, ""
+        if run is not None and run.inquiry is self.inquiry:
+            dots = (dot for dot in self.table.strips[run.row].dots if dot.number == run.number)
+            words = f"{run.inquiry.labels[run.row]}: {next((dot.words for dot in dots), '')}"
+            self.table.mark(run.row, run.number)
         else:
-            self._show_results(summaries)
+            self.table.mark(None, None)
+        self.told.setText(words or warning)
+        set_style_property(self.told, "tone", "strong")
+        self.back.setText(BACK if run else "Go to that moment")
+        self.back.setAccessibleName(self.back.text())
+        self.back.setVisible(run is not None or warning == ELSEWHERE)
+        self._state.setVisible(run is not None or bool(warning))
+
+    def _show_progress(self, rows: list[Row]) -> None:
+        inquiry = self.inquiry
+        assert inquiry is not None
+        self.bar.setValue(inquiry.finished)
+        self.table.show_contents(contents.contents_of(inquiry))
+        self.notes.setText(contents.notes_of(inquiry))
+        self.notes.setVisible(bool(self.notes.text()))
+        summaries = [row.summary for row in rows if row.summary and row.outcomes]
+        self.explanation.setText(sentences.explanation(inquiry, summaries))
+        has_answer = inquiry.is_about_moment and len(summaries) == len(rows)
+        self.answer.setText(sentences.answer_of(inquiry, summaries) if has_answer else "")
+        self.answer.setVisible(inquiry.is_about_moment)
+
+    def _show_results(self, inquiry: Inquiry) -> None:
+        """Show the final table, and the counts. Those about a moment are its answer, so they come first."""
+        rows = inquiry.rows
+        self._show_progress(rows)
+        summaries = [row.summary for row in rows if row.summary and row.outcomes]
+        if summaries:
+            sections = sections_of(summaries, inquiry.origins[0].moment, inquiry.winner)
+            is_brief = bool(inquiry.question.varied)
+            shown = [
+                it for kind, it in sections.items() if not (is_brief and kind in _ABOUT_LEADERS)
+            ]
+            labels = [
+                label for label, row in zip(inquiry.labels, rows, strict=True) if row.outcomes
+            ]
+            is_first = inquiry.is_about_moment or not sections.keys() <= {*_ABOUT_LEADERS}
+            self._above.removeWidget(self.counts)
+            self._above.insertWidget(1 if is_first else -1, self.counts)
+            self.counts.show_sections(shown, labels)
+        self._show_state()
+        order_focus(self)
 
     def _end(self, error: str) -> None:
-        if error:
+        inquiry = self.inquiry
+        if error or inquiry is None:
             self._fail(error)
+            return
+        self._show_results(inquiry)
+        self.said.emit(self.answer.text())
+        if inquiry.graph is not None:
+            self.graph_measured.emit(inquiry.graph.title)
         else:
-            self._show_state()
-            self.said.emit(self.results.answer.text())
-            if self.inquiry is not None:
-                self.measured.emit(self.inquiry.origins[0].moment, self.inquiry.question)
+            self.measured.emit(inquiry.origins[0].moment, inquiry.question)
 
     def _fail(self, error: str) -> None:
         self._forget()
-        if error != obstacle_in(
-            self._controller.session
-        ):  # An obstacle is shown only while it lasts.
-            self._message = as_sentence(error)
+        if error != obstacle_in(self._controller.session):  # That is shown only while it lasts.
+            self._error = error
         self._show_state()
 
     def _forget(self) -> None:
         self.job.stop()
-        self.inquiry, self._opened, self._message = None, {}, ""
+        self.inquiry, self._error = None, ""
 
     # Ask a question
-
-    @property
-    def _is_at_origin(self) -> bool:
-        origins = self.inquiry.origins if self.inquiry else ()
-        return any(origin.is_shown_by(self._controller.session) for origin in origins)
 
     @property
     def _compared_session(self) -> Session:
@@ -198,29 +291,32 @@ class FuturesView(JobPanel):
         other = beside and beside.other
         return other if isinstance(other, Session) else self._controller.session
 
-    def _other_branches(self) -> list[tuple[Branch, str]]:
-        session, guest = self._controller.session, self._compared_session
-        history = session.history
-        others = [
-            (branch, branch_title(history, branch))
-            for branch in history.visible
-            if branch is not session.branch
-        ]
-        return (
-            others
-            if guest is session
-            else [*others, (guest.branch, branch_title(guest.history, guest.branch))]
-        )
+    def _own_origin(self) -> Origin:
+        """Return the displayed moment. While the window shows a run of the table, return where that began."""
+        run = self.opened.shown
+        if run is not None and run.inquiry.origins and run.inquiry.origins[0].exists:
+            return run.inquiry.origins[0]
+        session = self._controller.own_session if run else self._controller.session
+        return Origin(session, session.moment)
 
     def begin(self) -> None:
-        """Simulate the futures of the displayed moment."""
-        session = self._controller.session
-        followed = followed_in(session.moment, self._controller.selected)
-        question = attrs.evolve(self.form.question, followed=followed)
-        self._ask(Origin(session, session.moment), question)
+        """Simulate what the fields ask about the displayed moment."""
+        self._ask([self._own_origin()])
+
+    def cancel(self) -> None:
+        """Stop the simulation, but keep its results."""
+        self.job.stop()
+        if self.inquiry is not None:
+            self._show_results(self.inquiry)
+
+    def measure(self, graph: str = GRAPHS[0].title) -> None:
+        """Repeat the graph of the paper's Figure 16 with this title."""
+        self.form.has_choice = True
+        self.form.choose(graph)
+        self.begin()
 
     def ask(self, question: FuturesQuestion) -> None:
-        """Put a question into the form, and simulate it for the displayed moment."""
+        """Put a question about the displayed moment into the fields, and simulate it."""
         session = self._controller.session
         self.form.show_question(question)
         if isinstance(entry := question.followed, FollowedEntry):
@@ -228,108 +324,131 @@ class FuturesView(JobPanel):
             holders = (h.id for h in hosts if log_holds(h.server.log, entry.index, entry.term))
             if server := next(holders, None):
                 self._controller.select(PickedEntry(server, entry.index, entry.term))
-        asked = attrs.evolve(self.form.question, followed=question.followed)
-        self._ask(Origin(session, session.moment), asked)
-
-    def cancel(self) -> None:
-        """Stop the simulation, but keep its results."""
-        self.job.stop()
-        if self.results.isHidden():
-            self._forget()
-        else:
-            self._message = CANCELLED
-        self._show_state()
+        asked = attrs.evolve(self.form.question_about_moment, followed=question.followed)
+        self._start(partial(Inquiry, [Origin(session, session.moment)], asked))
 
     def ask_how_likely(self, win: int | None) -> None:
         """Repeat the election that ended in the event ``win``. The displayed moment does not change."""
-        session = self._controller.session
+        session, form = self._controller.session, self.form
         if win is None or obstacle_in(session):
             self._fail(obstacle_in(session) or NOT_ELECTED)
             return
         start, won = election_start(session.moment, win), session.branch[win]
         before = Moment(session.history, start.branch, start.count, int(start.time_us))
         self._controller.pause()
-        self._forget()  # Otherwise, each change of the form would repeat the previous question.
-        self.form.ask_about_luck(won.time_us - int(start.time_us))
-        self._ask(Origin(session, before), self.form.question, won.part)
+        form.set_about_moment(is_about_moment=True)
+        asked = form.question_about_moment
+        enough_us = max(asked.duration_us, 2 * (won.time_us - before.time_us))
+        asked = attrs.evolve(asked, duration_us=enough_us, fresh_timers=True, condition="")
+        form.show_question(asked)
+        self._start(partial(Inquiry, [Origin(session, before)], asked, won.part))
 
     def compare_sides(self) -> None:
-        """Compare the futures of the two branches that the window shows side by side."""
-        beside = self._controller.comparing.beside
-        if beside is not None:
-            self.form.offer(self._other_branches())
-            self.form.compare_with(beside.other.branch)
-            self.begin()
+        """Continue both branches that the window shows side by side."""
+        session, beside = self._controller.session, self._controller.comparing.beside
+        if beside is None:
+            return
+        self.form.set_about_moment(is_about_moment=True)
+        try:
+            other = origin_beside(self._compared_session, beside.other.branch, session.time_us)
+        except FuturesError as error:
+            self._fail(str(error))
+        else:
+            self._ask([Origin(session, session.moment), other])
 
-    def _follow_form(self) -> None:
-        if self.inquiry is not None:
-            self._ask_again()
+    def _ask_other_question(self) -> None:
+        self.form.set_about_moment(is_about_moment=not self.form.is_about_moment)
+        self._ask([self._own_origin()], may_follow=self.form.is_about_moment)
 
     def _ask_again(self) -> None:
-        """Ask the changed question. Keep the moment of the results, unless the user has gone elsewhere."""
-        inquiry, session = self.inquiry, self._controller.session
-        has_stayed = self._is_at_origin or session.cursor == self._asked_at
-        is_same = has_stayed or session.branch in self._opened.values()
-        if inquiry is None or not is_same or self.form.compared is inquiry.origins[0].branch:
+        """Ask the changed question. One about a moment keeps it, unless the user has gone elsewhere."""
+        inquiry = self.inquiry
+        if inquiry and inquiry.is_about_moment and self.form.is_about_moment and not self._outdated:
+            self._ask(list(inquiry.origins), previous=inquiry)
+        else:
             self.begin()
-            return
-        origin = inquiry.origins[0]
-        followed = followed_in(origin.moment, self._controller.selected)
-        question = attrs.evolve(self.form.question, followed=followed or inquiry.question.followed)
-        is_luck = self.form.compared is None and not question.condition and not followed
-        self._ask(origin, question, inquiry.winner if is_luck else None)
 
-    def _ask(self, origin: Origin, question: FuturesQuestion, winner: int | None = None) -> None:
+    def _ask(
+        self, origins: list[Origin], *, previous: Inquiry | None = None, may_follow: bool = True
+    ) -> None:
+        form, moment = self.form, origins[0].moment
+        settings = varied_settings(moment)
+        form.offer(settings)
+        followed = followed_in(moment, self._controller.selected) if may_follow else None
+        if followed and (form.choice is ONLY_LUCK or not form.has_choice):
+            form.set_about_moment(is_about_moment=True)
+        elif not (form.has_choice or form.is_about_moment):
+            form.choose((settings[0] if failure_before(moment) else ONLY_LUCK).title)
+        if not form.is_about_moment:
+            self._start(partial(self._inquiry_about_stalls, origins[0]))
+            return
+        followed = followed or (previous.question.followed if previous else None)
+        question = attrs.evolve(form.question_about_moment, followed=followed)
+        winner = previous.winner if previous and not (question.condition or followed) else None
+        self._start(partial(Inquiry, origins, question, winner))
+
+    def _inquiry_about_stalls(self, origin: Origin) -> Inquiry:
+        form, choice, runs = self.form, self.form.choice, self.form.runs.currentData()
+        if isinstance(choice, Graph):
+            return Inquiry((), FuturesQuestion(runs), graph=choice)
+        question = outcomes_question(origin.moment, choice.key, form.values.text(), runs=runs)
+        form.show_automatic(question.duration_us)
+        duration_us = form.duration_us or question.duration_us
+        return Inquiry(
+            [origin],
+            attrs.evolve(question, duration_us=duration_us, condition=form.condition.text()),
+        )
+
+    def _start(self, make_inquiry: Callable[[], Inquiry]) -> None:
         self._forget()
-        self._asked_at = self._controller.session.cursor
-        origins, other = [origin], self.form.compared
+        session = self._controller.session
         try:
-            if other is not None:
-                session, guest = self._controller.session, self._compared_session
-                owner = guest if other is guest.branch else session
-                origins.append(origin_beside(owner, other, origin.moment.time_us))
-            self.inquiry = Inquiry(origins, question, winner)
+            if not isinstance(self.form.choice, Graph) and (obstacle := obstacle_in(session)):
+                self._fail(obstacle)
+                return
+            self.inquiry = inquiry = make_inquiry()
         except FuturesError as error:
             self._fail(str(error))
             return
-        self.bar.setRange(0, question.runs * len(origins))
-        self.bar.setValue(0)
+        self._asked_at = session.cursor
+        if inquiry.is_about_moment:
+            self.form.show_automatic(DURATION_US)
+        self.bar.setRange(0, inquiry.total)
+        self.counts.show_sections((), ())
         self.area.verticalScrollBar().setValue(0)
-        self.job.begin(self.inquiry)
+        self.job.begin(inquiry)
+        self._show_progress(inquiry.rows)
         self._show_state()
 
-    # Go to a result
+    # Use the results
 
-    def _go_to_origin(self) -> None:
+    def open_run(self, row: int, number: int, typical: TypicalRun | None = None) -> None:
+        """Show a run of the table on the stage."""
         if self.inquiry is not None:
-            origin = self.inquiry.origins[0]
-            self._look_at_side_of(origin)
-            self._controller.go(origin.branch, origin.moment.count, origin.moment.time_us)
+            self.opened.open(self.inquiry, row, number, typical)
+            self._show_state()
+            self.said.emit(self.told.text())
 
-    def _look_at_side_of(self, origin: Origin) -> None:
-        """In a comparison, select the side that shows the branch or the session of an origin."""
-        comparing = self._controller.comparing
-        beside = comparing.beside
-        if beside is None:
-            return
-        if origin.session is not self._controller.session or beside.other.branch is origin.branch:
-            comparing.look_from(beside.focus.other)
+    def _open_typical(self, run: TypicalRun) -> None:
+        rows = self.inquiry.rows if self.inquiry else []
+        counted_rows = [at for at, row in enumerate(rows) if row.outcomes]
+        self.open_run(counted_rows[run.side], run.outcome.number, run)
 
-    def open_run(self, run: TypicalRun) -> None:
-        """Show a typical run as a branch. If the user has already opened this run, use that branch."""
-        inquiry, controller = self.inquiry, self._controller
-        if inquiry is None:
-            return
-        self._look_at_side_of(inquiry.origins[run.side])
-        known = self._opened.get(run)
+    def _go_back(self) -> None:
+        if self.opened.shown is not None:
+            self.opened.leave()
+        elif self.inquiry is not None:
+            self.opened.go_to(self.inquiry.origins[0])
 
-        def move() -> None:
-            self._opened[run] = open_run(inquiry, run, known)
+    def _copy(self) -> None:
+        if self.inquiry is not None:
+            QGuiApplication.clipboard().setText(contents.copied_text(self.inquiry))
+            self.said.emit("Copied the table.")
 
-        before = self.results.top_of_groups()
-        controller.travel(move)
-        # The parts above the bars can grow. The bars must stay below the mouse pointer.
-        grown, bar = self.results.top_of_groups() - before, self.area.verticalScrollBar()
-        bar.setValue(bar.value() + grown)
-        title = branch_title(controller.session.history, controller.session.branch)
-        self.said.emit(f"The “{title}” branch shows a typical run.")
+    def _ask_for_file(self) -> None:
+        if self.inquiry is not None:
+            save = partial(self._write, contents.csv_text(self.inquiry))
+            self._context.ask_for_new_file("Save table", "CSV table (*.csv)", "outcomes.csv", save)
+
+    def _write(self, text: str, path: Path) -> None:
+        self._context.save_file(path, partial(write_atomically, path, text.encode("utf-8-sig")))

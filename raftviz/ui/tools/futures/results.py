@@ -1,130 +1,162 @@
-"""Shows the results of an inquiry: the answer in one sentence, and the groups of futures."""
+"""The widgets with the results: the table with its dots, and the counts of who won and what else happened."""
 
-import re
-from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 
-from PySide6.QtCore import QCoreApplication, QEvent, Qt, Signal
-from PySide6.QtWidgets import QFrame, QWidget
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QLabel, QLayout, QWidget
 
-from raftviz.tools.futures.summary import Summary
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import LIGHT, Theme
-from raftviz.ui.base.widgets.buttons import push_button
+from raftviz.ui.base.widgets.buttons import OptionButton, option_button
+from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout
-from raftviz.ui.tools.futures import sentences
-from raftviz.ui.tools.futures.bars import SectionView
-from raftviz.ui.tools.futures.groups import SectionKind, sections_of
-from raftviz.ui.tools.futures.inquiry import Inquiry
+from raftviz.ui.tools.futures.contents import TableContents
+from raftviz.ui.tools.futures.dots import AxisHeading, DotStrip
+from raftviz.ui.tools.futures.groups import GroupCount, Section, TypicalRun
 
-if TYPE_CHECKING:
-    from raftviz.ui.tools.futures.histogram import HistogramChart
-
-_NESTED_LAYOUTS = 4
-
-_ELSEWHERE = "These results are for a different moment."
-_LEGEND = (
-    "Click a bar to open a typical run as a branch. The thin line shows the uncertainty, which "
-    "shrinks with more runs."
-)
+_GAP = 14
+_Align = Qt.AlignmentFlag
 
 
-class ResultsView(QWidget):
-    """The answer, the moment to which it belongs, and a section for each question."""
+def _delete(widgets: Iterable[QWidget]) -> None:
+    for widget in widgets:
+        widget.hide()
+        widget.deleteLater()
 
-    run_picked = Signal(object)
-    """Emitted with the ``TypicalRun`` of the bar that the user clicked."""
-    origin_wanted = Signal()
-    """Emitted when the user wants to go to the moment at which the futures begin."""
+
+class OutcomeTable(QWidget):
+    """A row of figures for each value, with its dots beside it. If it's too narrow, they stand below."""
+
+    run_picked = Signal(int, int)
+    """Emitted with the index of a row and the number of a run that the user wants to see."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._theme = LIGHT
-        self.answer, self.uncertainty = text_label(bold=True, scale=1.1), text_label()
-        self.origin = text_label(tone="muted")
-        self._elsewhere = text_label(_ELSEWHERE, tone="strong")
-        self.back = push_button("Go to that moment", self.origin_wanted.emit)
-        self.back.setProperty("small", "true")
-        self.card = QFrame()
-        self.card.setObjectName("present")
-        parts = self.answer, self.uncertainty, self.origin, self._elsewhere
-        back = self.back, 0, Qt.AlignmentFlag.AlignLeft
-        column_layout(self.card, *parts, back, margins=(10, 6, 8, 6), spacing=1)
-        self.sections: dict[SectionKind, SectionView] = {
-            topic: SectionView(self.run_picked.emit)
-            for topic in SectionKind
-            if topic is not SectionKind.TIME
-        }
-        self.time = text_label(tone="muted")
-        self.chart: HistogramChart | None = None
-        """The histogram. It is created after the first results, which must not wait for pyqtgraph."""
-        heading = text_label("How long is the cluster without a leader?", tone="strong")
-        self._time = column_layout(None, heading, self.time, margins=0, spacing=2)
-        self.notes = text_label(tone="muted")
-        self._legend = text_label(_LEGEND, tone="muted")
-        sections = self.sections.values()
-        self._column = column_layout(
-            self, self.card, *sections, self._legend, self._time, self.notes, margins=0, spacing=8
-        )
+        self._theme, self._is_narrow = LIGHT, False
+        self.heading = AxisHeading()
+        self.cells: list[list[QLabel]] = []
+        self.strips: list[DotStrip] = []
+        self._grid = QGridLayout(self)
+        self._grid.setContentsMargins(0, 0, 0, 0)
+        self._grid.setHorizontalSpacing(_GAP)
+        self._grid.setVerticalSpacing(3)
+        self._grid.setSizeConstraint(QLayout.SizeConstraint.SetNoConstraint)
 
-    def show_results(self, inquiry: Inquiry, summaries: Sequence[Summary]) -> None:
-        """Show the results so far."""
-        answer, uncertainty = sentences.answer_of(inquiry, summaries)
-        self.answer.setText(_unbroken(answer))
-        self.uncertainty.setText(_unbroken(uncertainty))
-        self.origin.setText(_unbroken(sentences.origin_sentence(inquiry)))
-        names = [origin.title for origin in inquiry.origins]
-        sections = sections_of(summaries, inquiry.origins[0].moment, inquiry.winner)
-        for topic, view in self.sections.items():
-            view.setVisible(topic in sections)
-            if topic in sections:
-                view.show_section(sections[topic], names)
-        self._place_legend(self.sections[next(iter(sections))])
-        self.time.setText(_unbroken(sentences.time_sentence(inquiry, summaries)))
-        self._show_histogram(summaries)
-        self.notes.setText(sentences.notes_of(inquiry, summaries))
+    def show_contents(self, contents: TableContents) -> None:
+        """Show the runs so far. The widgets stay while the shape does, because the user may be clicking one."""
+        is_same_shape = [*map(len, self.cells)] == [*map(len, contents.cells)]
+        if not is_same_shape:
+            self._create(len(contents.dots), len(contents.cells[0]))
+        for labels, texts in zip(self.cells, contents.cells, strict=True):
+            for label, text in zip(labels, texts, strict=True):
+                label.setText(text)
+        titles = [" ".join(title.split()) for title in contents.cells[0]]
+        for label, meaning in zip(self.cells[0][1:], contents.meanings, strict=True):
+            label.setToolTip(meaning)
+        for strip, dots, texts in zip(self.strips, contents.dots, contents.cells[1:], strict=True):
+            strip.dots = dots
+            strip.setAccessibleName(". ".join(map(": ".join, zip(titles, texts, strict=True))))
+        for part in (self.heading, *self.strips):
+            part.axis, part.theme = contents.axis, self._theme
+        self.heading.updateGeometry()
+        self._arrange(is_new=not is_same_shape)
+        self.update()
 
-    def show_place(self, *, is_at_origin: bool) -> None:
-        """Say whether the window shows another moment than the one at which the futures begin."""
-        self._elsewhere.setVisible(not is_at_origin)
-        self.back.setVisible(not is_at_origin)
-
-    def top_of_groups(self) -> int:
-        """Update the layout, and return the position of the lower edge of the answer on the page."""
-        for _ in range(_NESTED_LAYOUTS):
-            QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
-        return self.y() + self.card.geometry().bottom()
-
-    def _place_legend(self, first: SectionView) -> None:
-        """Explain the bars below the first section that has some."""
-        column = self._column
-        if column.indexOf(self._legend) != column.indexOf(first) + 1:
-            column.removeWidget(self._legend)
-            column.insertWidget(column.indexOf(first) + 1, self._legend)
-
-    def _show_histogram(self, summaries: Sequence[Summary]) -> None:
-        is_needed = any(summary.outcomes[-1].without_leader_us for summary in summaries)
-        is_first = self.isHidden() and not all(summary.is_complete for summary in summaries)
-        if self.chart is None and is_needed and not is_first:
-            from raftviz.ui.tools.futures.histogram import HistogramChart  # noqa: PLC0415 - slow to import
-
-            self.chart = HistogramChart()
-            self.chart.set_theme(self._theme)
-            self.chart.run_picked.connect(self.run_picked)
-            self._time.insertWidget(1, self.chart)
-        if self.chart is not None:
-            self.chart.setVisible(is_needed)
-            self.chart.setAccessibleDescription(self.time.text())
-            self.chart.show_histograms(summaries)
+    def mark(self, row: int | None, number: int | None) -> None:
+        """Mark the dot of the run that the window shows, or none."""
+        for at, strip in enumerate(self.strips):
+            strip.opened = number if at == row else None
+        self.update()
 
     def set_theme(self, theme: Theme) -> None:
         """Paint in the colors of ``theme``."""
         self._theme = theme
-        for view in (*self.sections.values(), self.chart):
-            if view is not None:
-                view.set_theme(theme)
+        for part in (self.heading, *self.strips):
+            part.theme = theme
+        self.update()
+
+    def _create(self, rows: int, columns: int) -> None:
+        _delete([*self.strips, *(label for labels in self.cells for label in labels)])
+        self.cells = [
+            [
+                text_label(tone="" if row else "muted", bold=row > 0 and not column, wraps=False)
+                for column in range(columns)
+            ]
+            for row in range(rows + 1)
+        ]
+        for labels in self.cells:
+            for column, label in enumerate(labels):
+                across = _Align.AlignRight if column else _Align.AlignLeft
+                down = _Align.AlignBottom if labels is self.cells[0] else _Align.AlignVCenter
+                label.setAlignment(across | down)
+        self.strips = [DotStrip() for _ in range(rows)]
+        for row, strip in enumerate(self.strips):
+            strip.run_picked.connect(partial(self.run_picked.emit, row))
+
+    def _arrange(self, *, is_new: bool = False) -> None:
+        columns = list(zip(*self.cells, strict=True))
+        figures = sum(max(it.sizeHint().width() for it in column) + _GAP for column in columns)
+        is_narrow = figures + self.heading.sizeHint().width() > self.width()
+        if not self.cells or (is_narrow == self._is_narrow and not is_new):
+            return
+        self._is_narrow, grid = is_narrow, self._grid
+        while grid.takeAt(0) is not None:
+            pass
+        parts = zip(self.cells, (self.heading, *self.strips), strict=True)
+        for row, (labels, part) in enumerate(parts):
+            for column, label in enumerate(labels):
+                grid.addWidget(label, 2 * row, column)
+            if is_narrow:
+                grid.addWidget(part, 2 * row + 1, 0, 1, len(columns))
+            else:
+                grid.addWidget(part, 2 * row, len(columns))
+        for column in range(grid.columnCount()):
+            grid.setColumnStretch(column, 1 if column == len(columns) and not is_narrow else 0)
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        """Let the table become narrow, so that it can move its dots below the figures."""
+        return QSize(1, self._grid.minimumSize().height())
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._arrange()
 
 
-def _unbroken(text: str) -> str:
-    """Keep each number on the same line as its unit."""
-    return re.sub(r"(?<=\d) (?=%|m?s\b)", "\N{NO-BREAK SPACE}", text)
+class GroupCounts(QWidget):
+    """Says how many runs have each answer to a question. A click on an answer opens a typical run."""
+
+    def __init__(self, open_run: Callable[[TypicalRun], object]) -> None:
+        super().__init__()
+        self._open_run = open_run
+        self._parts: list[QWidget] = []
+        self._column = column_layout(self, margins=0, spacing=3)
+
+    def show_sections(self, sections: Iterable[Section], labels: Sequence[str]) -> None:
+        """Show these questions, with a line of answers for each label."""
+        _delete(self._parts)
+        self._parts = []
+        for section in sections:
+            self._parts.append(text_label(section.title, tone="strong"))
+            for side, label in enumerate(labels):
+                names = [text_label(f"{label}:", wraps=False)] if len(labels) > 1 else []
+                buttons = (self._button(it.title, it.counts[side]) for it in section.groups)
+                self._parts.append(FlowRow(*names, *buttons))
+        for part in self._parts:
+            self._column.addWidget(part)
+        self.setVisible(bool(self._parts))
+
+    def _button(self, title: str, count: GroupCount) -> OptionButton:
+        share, run = count.share, count.run
+        button = option_button(
+            f"{title}: {share.words} ({share.interval_words})", lambda: run and self._open_run(run)
+        )
+        button.setProperty("small", "true")
+        button.setEnabled(run is not None)
+        tip = f"The true probability is {share.interval_words}, with 95% confidence."
+        button.setToolTip(f"{tip}\nClick to open a typical run." if run else tip)
+        return button

@@ -1,42 +1,99 @@
-"""The sentences of the panel: the answer, the comparison of two branches, and where the futures begin."""
+"""The sentences of the page: what the runs repeat, what the figures mean, and the answer about a moment."""
 
 from collections.abc import Iterator, Sequence
 
-from raftviz.core.reference.option_texts import SWITCHES
-from raftviz.core.sim.actions.types import SetOption
-from raftviz.core.sim.events import ActionPerformed
+from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.units import duration_words, ms_words
+from raftviz.system.plurals import counted
 from raftviz.tools.futures.outcome import FollowedFate
-from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence
+from raftviz.tools.futures.paper import PARAMETERS
+from raftviz.tools.futures.plan import start_of
+from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence, timers_sentence
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.summary import Summary
+from raftviz.tools.futures.table import RUN_COLUMNS
+from raftviz.tools.futures.variation import LEADER
 from raftviz.ui.tools.futures.groups import (
     followed_words,
     hides_violations,
-    histograms_of,
     only_differs,
     violated_properties,
 )
-from raftviz.ui.tools.futures.inquiry import Inquiry, Origin
+from raftviz.ui.tools.futures.inquiry import Inquiry, latest_action
 
-WITHIN_UNCERTAINTY = "The difference is within the uncertainty, so it could be chance."
-BEYOND_UNCERTAINTY = "The difference is larger than the uncertainty."
+_PAPER = "Each run repeats the paper's Figure 16: the leader of five servers crashes. Your own run stays as it is."
+_PAPER_STALL = (
+    "A run's stall lasts from the crash until all running servers know the new leader. If that takes more than "
+    "10 s, it never recovered."
+)
+_STALL = "A run's stall is its longest time without a successful write."
+_WITHOUT_LEADER = "The times count while no leader can reach a majority."
+_CLICK = "“Typical” is the median. Click a dot to watch its run."
+
+WITHIN_UNCERTAINTY = "That difference is within the uncertainty, so it could be chance."
+BEYOND_UNCERTAINTY = "That difference is larger than the uncertainty."
 SAME_PAST = "The two branches are still identical here. Go to a point after they split."
 HIDDEN_VIOLATIONS = "This lesson hides which properties the futures violate."
-ALWAYS_A_LEADER = "In these futures, there's always a leader."
 TO_FOLLOW = "To see whether an entry or command survives, first select it or its client."
 
 _Measure = tuple[str, list[Share]]
 """What runs can do, such as “lose the leader”, and how many runs of each branch do this."""
 
 
-def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]:
-    """Return the most important result in one sentence, and a sentence about its uncertainty."""
+def origin_sentence(inquiry: Inquiry) -> str:
+    """Say what each run repeats, or where it begins."""
+    if inquiry.graph is not None:
+        return _PAPER
+    question, moment = inquiry.question, inquiry.origins[0].moment
+    if question.failure is not None:
+        leader = "" if question.varied == LEADER else _leader_words(start_of(moment, question))
+        return f"Each run repeats your failure{leader}: {question.failure.words}."
+    start = f"Each run continues from {ms_words(moment.time_us)}"
+    if not inquiry.is_about_moment:
+        return f"{start}. To measure a failure, first crash or cut off a server."
+    before = ", before the election" if inquiry.winner else ""
+    return f"{start}{before}. {timers_sentence(fresh_timers=question.fresh_timers)}"
+
+
+def _leader_words(start: Moment) -> str:
+    leader = leader_of(start.state.hosts)
+    if leader is None:
+        return ", which came while there was no leader"
+    sites = start.network.sites
+    place = f" in {sites.site_of(leader.id)}" if sites else ""
+    return f", with {start.naming.name(leader.id)}{place} as the leader"
+
+
+def explanation(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
+    """Define the words of the table, and say what else the user should know about the runs."""
+    if inquiry.graph is not None:
+        return f"{_PAPER_STALL} {_CLICK} {PARAMETERS}"
+    question = inquiry.question
+    if inquiry.is_about_moment:
+        notes = [_WITHOUT_LEADER, _CLICK, "" if question.followed else TO_FOLLOW]
+        notes.append(omitted_sentence(max((it.omitted_actions for it in summaries), default=0)))
+    else:
+        load = (
+            f"Clients send {counted(question.load, 'write')} a second, each with a deadline of "
+            f"{duration_words(question.deadline_us)}."
+        )
+        notes = [load, _STALL, RUN_COLUMNS[0].meaning, _CLICK]
+        if question.failure is not None and question.failure.omitted:
+            notes.append(f"The runs leave out {counted(question.failure.omitted, 'later action')}.")
+    if hides_violations(inquiry.origins[0].moment):
+        notes.append(HIDDEN_VIOLATIONS)
+    elif inquiry.is_about_moment and not any(summary.violations for summary in summaries):
+        notes.append(NO_VIOLATION)
+    return " ".join(filter(None, notes))
+
+
+def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
+    """Return the most important result about a moment, and how uncertain it is."""
     if len(summaries) > 1:
         return _comparison(inquiry, summaries)
     words, share = _result(summaries[0], inquiry.origins[0].moment, inquiry.winner)
-    return words, f"The true probability is {share.interval_words}, with 95% confidence."
+    return f"{words} The true probability is {share.interval_words}, with 95% confidence."
 
 
 def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, Share]:
@@ -54,61 +111,6 @@ def _result(summary: Summary, moment: Moment, winner: int | None) -> tuple[str, 
         name = moment.naming.name(summary.old_leader)
         return f"{name} stays leader in {share.words} futures.", share
     return f"In {share.words} futures, no leader is elected.", share
-
-
-def origin_sentence(inquiry: Inquiry) -> str:
-    """Say where the futures begin, how long they last, and what happens to the running timers."""
-    question, origins = inquiry.question, inquiry.origins
-    names = " and ".join(f"“{origin.title}”" for origin in origins)
-    before = " (before the election)" if inquiry.winner else ""
-    length = (
-        "until there's a new leader"
-        if question.until_leader
-        else f"for {seconds_words(question.duration_us)}"
-    )
-    timers = "new" if question.fresh_timers else "the existing"
-    return (
-        f"These futures start at {ms_words(origins[0].moment.time_us)} in {names}{before} and run {length}, "
-        f"with {timers} timers."
-    )
-
-
-def seconds_words(duration_us: int) -> str:
-    """Return a duration in seconds, such as “0.5 s”."""
-    return f"{duration_us / 1e6:g} s"
-
-
-def time_sentence(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
-    """Say how long the futures have no leader."""
-    if not any(summary.outcomes[-1].without_leader_us for summary in summaries):
-        return ALWAYS_A_LEADER
-    sentences = []
-    for origin, summary in zip(inquiry.origins, summaries, strict=True):
-        name = f"“{origin.title}”: " if len(summaries) > 1 else ""
-        median, p95 = summary.median.words(duration_words), summary.p95.words(duration_words)
-        if summary.p95.bound:
-            sentence = f"{name}The median is {median}, and the 95th percentile is {p95}."
-        else:
-            sentence = f"{name}The median is {median}. In 95% of runs, it's {p95} or less."
-        if summary.unfinished.share.count:
-            sentence += (
-                f" In {summary.unfinished.share.words} runs, there's still no leader at the end."
-            )
-        sentences.append(sentence)
-    return "\n".join(sentences)
-
-
-def notes_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
-    """Return what else the user should know about the results."""
-    notes = []
-    if hides_violations(inquiry.origins[0].moment):
-        notes.append(HIDDEN_VIOLATIONS)
-    elif not any(summary.violations for summary in summaries):
-        notes.append(NO_VIOLATION)
-    notes.append(omitted_sentence(max(summary.omitted_actions for summary in summaries)))
-    if inquiry.question.followed is None:
-        notes.append(TO_FOLLOW)
-    return " ".join(filter(None, notes))
 
 
 def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
@@ -134,78 +136,22 @@ def _asked(summaries: Sequence[Summary], moment: Moment) -> Iterator[_Measure]:
             )
 
 
-def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> tuple[str, str]:
+def _comparison(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
     first, second = inquiry.origins
+    shared = (
+        first.moment.branch.shared_with(second.moment.branch)
+        if first.session is second.session
+        else -1
+    )
+    if max(latest_action(first.moment), latest_action(second.moment)) < shared:
+        return SAME_PAST
     measure = next(_asked(summaries, first.moment), None)
     losses = [summary.loses_leader.share for summary in summaries if summary.loses_leader]
     if measure is None and len(losses) == len(summaries):
         measure = "lose the leader", losses
-    verb, shares = measure or _long_waits(summaries)
-    (side, a), (other, b) = _named_sides(first, second, shares)
-    count = f"{b.count:,}" if a.total == b.total else b.words
-    words = f"{side[0].upper()}{side[1:]}, {a.words} runs {verb}, compared to {count} {other}."
-    if first.session is second.session and not any(_own_actions(first, second)):
-        return words, SAME_PAST
+    verb, (a, b) = measure or ("end without a leader", [it.unfinished.share for it in summaries])
     overlap = a.interval[0] <= b.interval[1] and b.interval[0] <= a.interval[1]
-    return words, WITHIN_UNCERTAINTY if overlap else BEYOND_UNCERTAINTY
-
-
-def _long_waits(summaries: Sequence[Summary]) -> _Measure:
-    """Count the runs whose time without a leader is above the median of both branches together.
-
-    The chosen time is below every cutoff, so all unfinished runs are known to exceed it.
-    """
-    histograms, cutoff_us = histograms_of(summaries), min(it.cutoff_us for it in summaries)
-
-    def shares(first: int) -> list[Share]:
-        return [
-            Share(summary.runs - sum(bar.group.share.count for bar in bins[:first]), summary.runs)
-            for summary, bins in zip(summaries, histograms, strict=True)
-        ]
-
-    edges = [at for at, bar in enumerate(histograms[0]) if 0 < bar.from_us <= cutoff_us]
-    if not edges:
-        return "end without a leader", [summary.unfinished.share for summary in summaries]
-    first = min(edges[::-1], key=lambda at: abs(sum(share.fraction for share in shares(at)) - 1))
-    return f"have no leader for {ms_words(histograms[0][first].from_us)} or more", shares(first)
-
-
-def _own_actions(first: Origin, second: Origin) -> list[list[tuple[int, object]]]:
-    """Return for both origins the times and actions that are not part of their common past."""
-    moments = first.moment, second.moment
-    shared = moments[0].branch.shared_with(moments[1].branch)
-    shared = min(shared, *(moment.count for moment in moments))
-    return [
-        [
-            (record.time_us, record.event.act)
-            for record in moment.branch.acts(shared, moment.count)
-            if isinstance(record.event, ActionPerformed)
-        ]
-        for moment in moments
-    ]
-
-
-def _named_sides(first: Origin, second: Origin, shares: Sequence[Share]) -> list[tuple[str, Share]]:
-    """Name two branches by an option such as PreVote if nothing else differs, or else by their names.
-
-    The branch with the option comes first.
-    """
-    if first.session is second.session:
-        ours, theirs = _own_actions(first, second)
-        different = [
-            numbered[1]
-            for numbered in (*ours, *theirs)
-            if (numbered in ours) != (numbered in theirs)
-        ]
-        for option in SWITCHES:
-            switches = [SetOption(option.value, on) for on in (True, False)]
-            is_on = [_is_on(origin.moment, option.value) for origin in (first, second)]
-            if is_on[0] != is_on[1] and all(action in switches for action in different):
-                with_option, without = shares if is_on[0] else shares[::-1]
-                return [(f"with {option.title}", with_option), ("without it", without)]
-    return [(f"in “{first.title}”", shares[0]), (f"in “{second.title}”", shares[1])]
-
-
-def _is_on(moment: Moment, option: str) -> bool:
-    options = moment.state.network.current_options(moment.history.settings.options)
-    return bool(getattr(options, option))
+    return (
+        f"In “{first.title}”, {a.words} runs {verb}, compared to {b.words} in “{second.title}”. "
+        f"{WITHIN_UNCERTAINTY if overlap else BEYOND_UNCERTAINTY}"
+    )

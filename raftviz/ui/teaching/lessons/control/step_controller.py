@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from raftviz.core.reference.panel_titles import PanelId
 from raftviz.system.input_errors import ScriptError
 from raftviz.ui.base.activities import Activities
 from raftviz.ui.base.session.app_context import AppContext
@@ -20,7 +19,7 @@ from raftviz.ui.teaching.lessons.control.losses import Loss, loss_dialog
 from raftviz.ui.teaching.lessons.control.progress_recorder import ProgressRecorder
 from raftviz.ui.teaching.lessons.control.session_follower import ACTION_S
 from raftviz.ui.teaching.lessons.control.side_trips import SideTrips
-from raftviz.ui.tools.futures.commands import open_futures
+from raftviz.ui.tools.futures.commands import open_outcomes
 
 if TYPE_CHECKING:
     from raftviz.core.session.undo import Cursor
@@ -429,14 +428,12 @@ class StepController(QObject):
         from raftviz.teaching.lessons.model.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
 
         if isinstance(task, GraphTask):
-            from raftviz.ui.tools.experiments.panel import FailoverView  # noqa: PLC0415 - slow to import
-
-            self._context.open_panel(PanelId.ELECTION_TIMEOUTS, FailoverView).measure(task.graph)
+            open_outcomes(self._context).measure(task.graph)
         elif isinstance(task, FuturesTask):
             position = run.current.position
             self._controller.pause()
             self._controller.go(position.branch, position.count, position.time_us)
-            open_futures(self._context).ask(task.question)
+            open_outcomes(self._context).ask(task.question)
 
     def _try(self, move: "Callable[[LessonRun], None]") -> None:
         if self._run is None:
@@ -459,6 +456,17 @@ class StepController(QObject):
         self._active.view.forget(run)
         self._active.update()
         self._controller.refresh()
+
+    def wanted_measurement(self) -> "str | FuturesQuestion | None":
+        """Return the title of the graph, or the question about futures, that an open task waits for."""
+        from raftviz.teaching.lessons.model.blocks import FuturesTask, GraphTask  # noqa: PLC0415 - slow to import
+
+        for task in self._run.current.open_measurements.values() if self._run else ():
+            if isinstance(task, GraphTask):
+                return task.graph
+            if isinstance(task, FuturesTask):
+                return task.question
+        return None
 
     def accept_measurement(self, graph: str) -> None:
         """Finish the tasks that wait for the graph of election timeouts with this title."""

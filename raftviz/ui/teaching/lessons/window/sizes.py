@@ -11,9 +11,7 @@ from raftviz.core.sim.needs import Need
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.model.step_needs import panels_of
 
-_PAGES = frozenset(
-    {"try-a-setting", "election-timeouts", "futures", "rules", "guides", "ten-pictures", "legend"}
-)
+_PAGES = frozenset({"try-a-setting", "futures", "rules", "guides", "ten-pictures", "legend"})
 _ROWS = frozenset({"diagram", "timeline", "state-machines", "clients", "plots"})
 _STAGE = frozenset({"cluster", "logs", "lessons"})
 
