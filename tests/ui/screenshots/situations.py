@@ -194,7 +194,7 @@ def asked_why(window: MainWindow) -> None:
 def asked_how_likely(window: MainWindow) -> None:
     """The futures of the first election, with fewer runs than users get."""
     view = window.context.open_panel("futures")
-    view.form.runs.setItemData(0, 20)
+    view.form.runs.setItemData(1, 20)
     window.command_actions["how-likely"].trigger()
     while view.job.runs:
         view.job.look()

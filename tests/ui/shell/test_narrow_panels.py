@@ -5,10 +5,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QScrollArea, QScrollBar, QWidget
 
 from raftviz.core.session.selection import PickedServer
-from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.futures.paper import GRAPHS, measure
+from raftviz.tools.futures.paper import GRAPHS
 from raftviz.ui.base.session.arrangement import PAGES, Place
 from raftviz.ui.shell.panel_table import PANELS
+from tests.ui.tools.futures.waiting import finish
 from tests.ui.user import Person
 
 pytestmark = pytest.mark.slow
@@ -41,17 +41,19 @@ def test_a_panel_has_one_scroll_bar_and_is_not_too_wide(person: Person, panel: s
     assert_calm(show_narrow(person, panel))
 
 
-def test_the_results_of_elections_fit(person_with_own_window: Person) -> None:
+@pytest.mark.parametrize("width", [420, 800])
+def test_the_table_of_outcomes_fits(person_with_own_window: Person, width: int) -> None:
     person = person_with_own_window
-    frame = show_narrow(person, "election-timeouts")
-    view = person.window.panels["election-timeouts"].view
-    view.graphs.setCurrentIndex(1)
-    for done in measure(GRAPHS[1].ranges, InlinePool(), trials=2):
-        view._show_progress(list(done or ()))
-    QApplication.processEvents()
+    frame = show_narrow(person, "futures")
+    view = person.window.panels["futures"].view
+    view.form.runs.setItemData(0, 1)
+    view.measure(GRAPHS[1].title)
+    finish(view)
+    view.setFixedWidth(width)
+    for _ in range(4):
+        QApplication.processEvents()
     assert_calm(frame)
-    assert view.table.horizontalHeader().length() <= view.table.viewport().width()
-    assert view.chart.box.sceneBoundingRect().right() <= view.chart.width()
+    assert all(strip.geometry().right() < width for strip in view.table.strips)
 
 
 def test_the_values_of_a_leader_are_not_wrapped(person: Person) -> None:

@@ -18,6 +18,8 @@ from raftviz.tools.futures.variation import varied_setting
 from raftviz.ui.tools.futures.dots import DotAxis, RunDot
 from raftviz.ui.tools.futures.inquiry import Inquiry
 
+_SHORTEST_AXIS_US = 100 * US_PER_MS
+
 _STALL_TITLES = "Runs that\nrecovered", "Typical\nstall", "Worst\nstall", "Writes that\nsucceeded"
 """The page shows the first columns under these titles. A copy of the table has the others too."""
 
@@ -57,7 +59,7 @@ def contents_of(inquiry: Inquiry) -> TableContents:
     make_dot = _leaderless_dot if inquiry.is_about_moment else _stall_dot
     dots = [sorted(filter(None, map(make_dot, row.outcomes)), key=_order) for row in rows]
     longest_us = max((dot.time_us or 0 for row in dots for dot in row), default=0)
-    axis = DotAxis("Stall of each run", "Never\nrecovered", max(longest_us, 10 * US_PER_MS))
+    axis = DotAxis("Stall of each run", "Never\nrecovered", max(longest_us, _SHORTEST_AXIS_US))
     if inquiry.is_about_moment:
         axis = attrs.evolve(
             axis, title="Each run's time without a leader", never="No leader\nat the end"

@@ -24,7 +24,7 @@ _AUTOMATIC, _UNTIL_LEADER = -1, 0
 _UNTIL_LEADER_US = ms(10_000)
 """The longest duration of a future that ends at its first election."""
 
-_LONGEST_VALUES, _FIELD_LETTERS = 500, 27
+_LONGEST_VALUES, _FIELD_LETTERS = 500, 31
 
 
 def seconds_words(duration_us: int) -> str:
@@ -83,6 +83,7 @@ class OutcomesForm(QObject):
             "How long each run is watched. With “until elected”, it ends\nas soon as there's a new leader, or "
             f"after {seconds_words(_UNTIL_LEADER_US)}."
         )
+        self.duration.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.show_automatic(DURATION_US)
         self.luck = CheckBox("Was it luck?")
         self.luck.setToolTip(
@@ -143,6 +144,7 @@ class OutcomesForm(QObject):
         is_setting = isinstance(choice, VariedSetting)
         if isinstance(choice, VariedSetting):
             self.values.setText(self._typed.get(choice.key) or choice.suggested)
+            self.values.setCursorPosition(0)
         self.values.setVisible(is_setting and choice is not ONLY_LUCK)
         self.luck.setVisible(choice is ONLY_LUCK)
         self.duration.setVisible(is_setting)
@@ -164,6 +166,7 @@ class OutcomesForm(QObject):
     def show_automatic(self, duration_us: int) -> None:
         """Say which watched time raftviz has chosen."""
         self.duration.setItemText(0, f"for {seconds_words(duration_us)} (auto)")
+        self.duration.updateGeometry()
 
     def show_question(self, question: FuturesQuestion) -> None:
         """Ask about the moment. If the fields don't offer a number or a duration, choose the next higher one."""

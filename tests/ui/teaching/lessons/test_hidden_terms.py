@@ -80,10 +80,12 @@ def test_the_futures_of_an_entry_name_no_term(session):
     session.dispatch(Crash(1))
     found = summary_of(session, 2, duration_us=ms(800), followed=FollowedEntry(2, 1))
     sections = sections_of([found], session.moment)
-    bars = (bar for section in sections.values() for group in section.groups for bar in group.bars)
+    counts = (
+        count for section in sections.values() for group in section.groups for count in group.counts
+    )
     texts = [
         *(section.title for section in sections.values()),
-        *(bar.run.name for bar in bars if bar.run),
+        *(count.run.name for count in counts if count.run),
     ]
     assert SectionKind.FATE in sections
     assert not [text for text in texts if "term" in text]

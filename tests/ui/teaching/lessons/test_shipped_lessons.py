@@ -8,11 +8,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.messages import AppendEntriesRequest
-from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.futures.paper import Measurement
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring.frames import cluster_picture
-from raftviz.ui.tools.experiments.panel import FailoverView
 from tests.ui.stage.logs.tables import table_at
 from tests.ui.teaching.lessons.student import Student
 from tests.ui.user import Person, SharedWindow
@@ -67,32 +64,6 @@ def test_a_task_can_be_done_with_these_keys(
     if not student.is_done:
         student.wait()
     assert student.is_done
-
-
-@pytest.mark.long
-@pytest.mark.usefixtures("shared_plots")
-def test_next_waits_for_the_whole_measurement_of_the_right_graph(
-    person: Person, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    student = Student(person, "election-timeouts")
-    panel = person.window.panels["election-timeouts"].view
-    assert isinstance(panel, FailoverView)
-    monkeypatch.setattr(panel.job, "_begin", lambda ask: Measurement((ask[0], 1), InlinePool()))
-
-    def finish() -> None:
-        while panel.job.runs:
-            panel.job.look()
-
-    panel.measure("Longer or shorter timeouts")
-    finish()
-    panel.measure("More or less randomness")
-    panel.cancel()
-    panel.job.ended.emit("no worker process")
-    student.press("Ctrl+J")  # Show me
-    assert panel.job.runs
-    assert not student.place.buttons.on.isEnabled()
-    finish()
-    student.go_on()
 
 
 def test_a_held_request_is_released_by_hand(person: Person) -> None:

@@ -1,20 +1,24 @@
-"""Tests that students finish the tasks of lessons with the panel *Futures* and with the popover."""
+"""Tests that students finish the tasks of lessons with the page *Outcomes* and with the popover."""
+
+import re
+from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel
 
+from raftviz import compat
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.running.futures_goals import DRAW_TIMERS
-from raftviz.ui.tools.futures.groups import SectionKind, sections_of
+from raftviz.teaching.lessons.running.futures_goals import ABOUT_MOMENT, DRAW_TIMERS
 from tests.teaching.lessons.sample_lessons import FIVE
 from tests.ui.panels.cluster_settings.value_input import type_value
 from tests.ui.teaching.lessons.student import Student
-from tests.ui.tools.futures.waiting import finish
+from tests.ui.tools.futures.waiting import answers, finish, pick
 
 pytestmark = pytest.mark.usefixtures("shared_plots")
 
@@ -37,7 +41,7 @@ restart S1
 @pytest.fixture
 def person(shared_window, monkeypatch):
     monkeypatch.setattr(
-        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: False
+        "raftviz.tools.futures.computation.RowRuns._are_workers_useful", lambda _: False
     )
     return shared_window.open(Session.of_settings(Settings()), new_panel="futures")
 
@@ -77,9 +81,90 @@ def test_the_fates_of_entries_are_measured_and_a_typical_run_is_opened(person):
     person.window.controller.select(PickedEntry(2, 3, 1))
     simulate(view)
     assert not student.is_done
-    fates = sections_of(view.inquiry.summaries, person.session.moment)[SectionKind.FATE]
-    view.results.run_picked.emit(fates.groups[-1].bars[0].run)
+    answers(view)["Lost"].click()
     student.go_on()
+
+
+@pytest.mark.long
+def test_the_page_waits_for_the_students_guess(person):
+    student = Student(person, "was-it-luck")
+    student.go_to("a-hundred-futures")
+    view = person.window.panels["futures"].view
+    assert view.inquiry is None
+    simulate(view)
+    assert student.is_done
+    assert "S3 wins in 100 of 100" in view.answer.text()
+
+
+@pytest.mark.long
+def test_the_fields_that_a_task_names_finish_it(person):
+    student = Student(person, "was-it-luck")
+    student.go_to("how-exact-is-36-of-100")
+    view = person.window.panels["futures"].view
+    assert view.form.duration.currentText().startswith("for 2 s")
+    view.form.luck.click()
+    pick(view.form.duration, "until elected")
+    pick(view.form.runs, "1,000 runs")
+    finish(view)
+    assert student.is_done
+    assert answers(view)["S2"].text() == "S2: 340 of 1,000 (31–37%)"
+
+
+def stored_task(edition, directive, folder):
+    """Write a lesson with the first such task of an archived edition."""
+    with ZipFile(Path(compat.__file__).parent / "archive" / f"{edition}-edition.zip") as archive:
+        texts = "".join(archive.read(name).decode() for name in sorted(archive.namelist()))
+    task = re.search(rf"```{{{directive}}}.*?```", texts, re.DOTALL)[0]
+    panel = "election-timeouts" if directive == "measure" else "futures"
+    path = folder / "stored.md"
+    path.write_text(
+        f"{FIVE}\n# Old\n\n```{{watch}}\npanels: {panel}\npause: yes\n```\n\n{task}\n", "utf-8"
+    )
+    return str(path)
+
+
+@pytest.mark.long
+def test_a_stored_measurement_waits_for_all_runs_of_the_right_graph(person, tmp_path):
+    student = Student(person, stored_task("first", "measure", tmp_path))
+    view = person.window.panels["futures"].view
+    view.form.runs.setItemData(0, 1)
+    assert shows(student, "“More or less randomness” and press Simulate")
+    pick(view.form.varied, "Figure 16: Longer or shorter timeouts")
+    finish(view)
+    pick(view.form.varied, "Figure 16: More or less randomness")
+    view.button.click()
+    assert not student.is_done
+    simulate(view)
+    assert student.is_done
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("helps", [False, True])
+def test_a_measurement_needs_no_choice_of_its_graph(person, tmp_path, helps):
+    student = Student(person, stored_task("first", "measure", tmp_path))
+    view = person.window.panels["futures"].view
+    view.form.runs.setItemData(0, 1)
+    if helps:
+        student.press("Ctrl+J")  # Show me
+    else:
+        view.button.click()
+    finish(view)
+    assert student.is_done
+
+
+@pytest.mark.long
+def test_a_repeated_failure_is_no_answer_to_a_task_about_futures(person):
+    student = Student(person, "was-it-luck")
+    student.go_to("a-hundred-futures")
+    view = person.window.panels["futures"].view
+    view.form.runs.setItemData(0, 1)
+    pick(view.form.varied, "PreVote")
+    finish(view)
+    assert ABOUT_MOMENT in person.status
+    assert view.other_question.text() in ABOUT_MOMENT
+    view.other_question.click()
+    finish(view)
+    assert student.is_done
 
 
 @pytest.mark.long

@@ -1,9 +1,7 @@
-"""Tests of the panel *Futures* in the window."""
-
-import multiprocessing
+"""Tests of the questions about a moment on the page *Outcomes*."""
 
 import pytest
-from PySide6.QtCore import QPointF, Qt
+from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from raftviz.core.explain.findings.election_start import leader_at, win_of
@@ -17,15 +15,16 @@ from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.tools.futures.question import FollowedEntry
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.tools.futures import inquiry, sentences
-from raftviz.ui.tools.futures.groups import WON, SectionKind
-from raftviz.ui.tools.futures.panel import EMPTY, FuturesView
+from raftviz.ui.tools.futures.groups import WON
+from raftviz.ui.tools.futures.panel import EMPTY, OutcomesView
 from tests.ui.panels.why.opened import why_page
-from tests.ui.tools.futures.waiting import finish
+from tests.ui.tools.futures.waiting import answers, finish
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")
 
 RUNS = 8
+ELECTED, VIOLATED = "Which server is elected", "Which property is violated"
 CRASH = "cluster 5 seed=7\nuntil leader\nat 600ms crash leader\n"
 RETURN = """cluster 3 seed=10
 timeout S1
@@ -53,7 +52,7 @@ timeout S3
 @pytest.fixture
 def without_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
-        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: False
+        "raftviz.tools.futures.computation.RowRuns._are_workers_useful", lambda _: False
     )
 
 
@@ -63,23 +62,20 @@ def session_of(text: str) -> Session:
     return session
 
 
-def opened(shared: SharedWindow, session: Session) -> tuple[Person, FuturesView]:
-    person = shared.open(session)
+def opened(shared: SharedWindow, session: Session) -> tuple[Person, OutcomesView]:
+    """Open the page with a short question about the moment, which hasn't started yet."""
+    person = shared.open(session, new_panel="futures")
     view = person.window.context.open_panel("futures")
-    view.form.runs.setItemData(0, RUNS)
-    view.form.duration.setCurrentIndex(0)
-    view.form.luck.setChecked(False)
-    view.form.condition.clear()
+    view.form.runs.setItemData(1, RUNS)
+    view.form.duration.setCurrentText("for 0.5 s")
+    view.form.set_about_moment(is_about_moment=True)
+    view.cancel()
     return person, view
 
 
-def simulate(view: FuturesView) -> None:
+def simulate(view: OutcomesView) -> None:
     view.button.click()
     finish(view)
-
-
-def bars(view: FuturesView, topic: SectionKind) -> dict:
-    return {title: row[1] for title, row in view.results.sections[topic].rows.items()}
 
 
 @pytest.mark.slow
@@ -87,12 +83,10 @@ def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) ->
     person, view = opened(shared_window, session_of(CRASH))
     view.form.luck.setChecked(True)
     simulate(view)
-    servers = {
-        title: row for title, row in bars(view, SectionKind.LEADERS).items() if title[0] == "S"
-    }
+    servers = {title: it for title, it in answers(view, ELECTED).items() if title[0] == "S"}
     assert len(servers) > 1
-    for title, (bar,) in servers.items():
-        QTest.mouseClick(bar, Qt.MouseButton.LeftButton)
+    for title, button in servers.items():
+        QTest.mouseClick(button, Qt.MouseButton.LeftButton)
         assert f"S{leader_at(person.session.moment)}" == title
         assert title in person.session.branch.name
 
@@ -101,9 +95,9 @@ def test_a_click_on_a_server_opens_a_run_that_this_server_wins(shared_window) ->
 def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
-    (bar,) = next(iter(bars(view, SectionKind.LEADERS).values()))
-    bar.click()
-    bar.click()
+    button = next(iter(answers(view, ELECTED).values()))
+    button.click()
+    button.click()
     session = person.session
     assert len(session.history.visible) == 2
     saved = Session.of_scenario(
@@ -116,30 +110,16 @@ def test_an_opened_run_is_saved_and_undone_like_any_branch(shared_window) -> Non
 
 
 @pytest.mark.slow
-def test_a_click_on_the_histogram_opens_a_run_of_this_bar(shared_window) -> None:
-    person, view = opened(shared_window, session_of(CRASH))
-    simulate(view)
-    chart = view.results.chart
-    bar = next(bar for bar in chart.sides[0] if bar.run)
-    time_us = bar.run.outcome.without_leader_us
-    place = chart.box.mapViewToScene(
-        QPointF((time_us // ms(chart._bin_ms) + 0.5) * chart._bin_ms, 0)
-    )
-    QTest.mouseClick(chart.viewport(), Qt.MouseButton.LeftButton, pos=chart.mapFromScene(place))
-    assert person.session.time_us == ms(600) + time_us
-
-
-@pytest.mark.slow
 def test_the_switch_repeats_the_question_for_the_same_moment(shared_window) -> None:
     _, view = opened(shared_window, session_of(CRASH))
     simulate(view)
-    kept = view.results.origin.text()
-    next(iter(bars(view, SectionKind.LEADERS).values()))[0].click()
+    kept = view.origin.text()
+    next(iter(answers(view, ELECTED).values())).click()
     view.form.luck.click()
     finish(view)
     assert view.inquiry.question.fresh_timers
     assert view.inquiry.origins[0].moment.time_us == ms(600)
-    assert view.results.origin.text() != kept
+    assert view.origin.text() != kept
 
 
 @pytest.mark.slow
@@ -147,10 +127,10 @@ def test_results_lead_back_to_their_moment(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
     simulate(view)
     cursor = person.session.cursor
-    assert not view.results.back.isVisible()
+    assert not view.back.isVisible()
     person.window.controller.home()
-    assert view.results.back.isVisible()
-    view.results.back.click()
+    assert view.back.isVisible()
+    view.back.click()
     assert person.session.cursor == cursor
 
 
@@ -174,9 +154,9 @@ def test_the_explanation_of_a_win_repeats_its_election(shared_window) -> None:
     finish(view)
     assert view.inquiry.origins[0].moment.time_us == ms(600)
     assert view.inquiry.question.fresh_timers
-    (bar,) = bars(view, SectionKind.LEADERS)[f"S{leader} ({WON})"]
-    assert f"S{leader}" in view.results.answer.text()
-    assert bar.bar.share.words in view.results.answer.text()
+    button = answers(view, ELECTED)[f"S{leader} ({WON})"]
+    assert f"S{leader}" in view.answer.text()
+    assert view.inquiry.rows[0].summary.leaders[leader].share.words in button.text()
 
 
 def test_a_question_about_an_election_does_not_move_the_user(shared_window) -> None:
@@ -201,10 +181,8 @@ def test_the_comparison_of_branches_compares_their_futures(shared_window) -> Non
     person.window.command_actions["compare"].trigger()
     person.window.command_actions["compare-futures"].trigger()
     finish(view)
-    (row,) = bars(view, SectionKind.OLD_LEADER).values()
-    assert [bar.bar.share.count for bar in row] == [RUNS, 0]
-    assert "PreVote" in view.results.answer.text()
-    assert view.results.uncertainty.text() == sentences.BEYOND_UNCERTAINTY
+    assert [row.summary.loses_leader.share.count for row in view.inquiry.rows] == [RUNS, 0]
+    assert view.answer.text().endswith(sentences.BEYOND_UNCERTAINTY)
 
 
 @pytest.mark.parametrize(
@@ -212,10 +190,11 @@ def test_the_comparison_of_branches_compares_their_futures(shared_window) -> Non
 )
 def test_a_comparison_says_if_it_shows_no_difference(shared_window, time_ms, verdict) -> None:
     person, view = opened(shared_window, session_of(RETURN))
+    person.window.command_actions["compare"].trigger()
     person.window.controller.seek(ms(time_ms))
-    view.form.compare_with(person.session.history.visible[1])
-    simulate(view)
-    assert view.results.uncertainty.text() == verdict
+    person.window.command_actions["compare-futures"].trigger()
+    finish(view)
+    assert view.answer.text().endswith(verdict)
 
 
 def test_the_selected_entry_is_followed(shared_window) -> None:
@@ -225,16 +204,16 @@ def test_the_selected_entry_is_followed(shared_window) -> None:
     person.window.controller.select(PickedEntry(leader.id, 1, entry.term))
     simulate(view)
     assert view.inquiry.question.followed == FollowedEntry(1, entry.term)
-    assert [row[0].bar.share.count for row in bars(view, SectionKind.FATE).values()] == [RUNS, 0, 0]
+    assert answers(view)["Committed"].text().startswith(f"Committed: {RUNS} of {RUNS}")
 
 
 @pytest.mark.slow
 def test_a_run_for_a_condition_opens_where_the_condition_is_true(shared_window) -> None:
     person, view = opened(shared_window, session_of(CRASH))
-    view.form.condition.setText("candidates >= 1")
+    QTest.keyClicks(view.form.condition, "candidates >= 1")
     QTest.keyClick(view.form.condition, Qt.Key.Key_Return)
     finish(view)
-    next(iter(bars(view, SectionKind.CONDITION).values()))[0].click()
+    answers(view)["At some point"].click()
     roles = [type(host.server.role).__name__ for host in person.state.hosts.values()]
     assert "Candidate" in roles
 
@@ -243,7 +222,7 @@ def test_a_wrong_condition_gets_the_error_of_the_language(shared_window) -> None
     _, view = opened(shared_window, session_of(CRASH))
     view.form.condition.setText("leeder == S2")
     simulate(view)
-    assert "leeder" in view.told.text()
+    assert "leeder" in view.origin.text()
     assert not view.results.isVisible()
 
 
@@ -251,29 +230,29 @@ def test_a_wrong_condition_gets_the_error_of_the_language(shared_window) -> None
 def test_a_click_on_a_violated_property_shows_the_violation(shared_window) -> None:
     person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
     simulate(view)
-    for title, (bar,) in bars(view, SectionKind.VIOLATIONS).items():
-        bar.click()
+    for title, button in answers(view, VIOLATED).items():
+        button.click()
         session = person.session
         shown = (
             violation for violation in session.violations if violation.event == session.count - 1
         )
         assert title in {violation.property.title for violation in shown}
-    assert bars(view, SectionKind.VIOLATIONS)
+    assert answers(view, VIOLATED)
 
 
 def test_each_violated_property_has_a_row_while_its_name_is_hidden(shared_window) -> None:
     person, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
     person.session.spoilers.of_story = lambda: Secrecy(untaught=frozenset({"terms"}))
     simulate(view)
-    assert len(bars(view, SectionKind.VIOLATIONS)) == len(view.inquiry.summaries[0].violations) > 1
+    assert len(answers(view, VIOLATED)) == len(view.inquiry.rows[0].summary.violations) > 1
 
 
 def test_the_answer_hides_the_same_names_as_the_rows(shared_window, monkeypatch) -> None:
     _, view = opened(shared_window, session_of(FORGOTTEN_VOTE))
     monkeypatch.setattr(Moment, "names_properties", False)
     simulate(view)
-    title = next(iter(bars(view, SectionKind.VIOLATIONS)))
-    assert title in view.results.answer.text()
+    title = next(iter(answers(view, VIOLATED)))
+    assert title in view.answer.text()
     assert "Safety" not in title
 
 
@@ -281,8 +260,8 @@ def test_a_safe_rule_only_differs_from_raft(shared_window) -> None:
     moves = "timeout S1\nrun 100ms\npartition S1 S2\nrequest x=1 to S1\n"
     _, view = opened(shared_window, session_of(f"cluster 4\nvariant even_majority\n{moves}"))
     simulate(view)
-    assert "Commit Quorum" in bars(view, SectionKind.DIFFERENCES)
-    assert not view.results.sections[SectionKind.VIOLATIONS].isVisible()
+    assert "Commit Quorum" in answers(view, "Where do these safe")
+    assert not answers(view, VIOLATED)
 
 
 def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
@@ -290,9 +269,10 @@ def test_the_violations_of_a_hidden_bug_are_not_shown(shared_window) -> None:
     session.history.hidden_variants = frozenset({"vote_not_persisted"})
     _, view = opened(shared_window, session)
     simulate(view)
-    assert view.inquiry.summaries[0].violations
-    assert not view.results.sections[SectionKind.VIOLATIONS].isVisible()
-    assert "Safety" not in view.results.answer.text()
+    assert view.inquiry.rows[0].summary.violations
+    assert not answers(view, VIOLATED)
+    assert "Safety" not in view.answer.text() + view.notes.text()
+    assert not view.save.isVisible()
 
 
 def test_an_open_question_removes_the_results(shared_window) -> None:
@@ -302,7 +282,7 @@ def test_an_open_question_removes_the_results(shared_window) -> None:
     person.window.controller.refresh()
     assert not view.results.isVisible()
     assert not view.button.isEnabled()
-    assert view.told.text() == as_sentence(inquiry.OPEN_QUESTION)
+    assert view.origin.text() == as_sentence(inquiry.OPEN_QUESTION)
 
 
 def test_the_answer_to_the_question_removes_its_message(shared_window) -> None:
@@ -312,7 +292,7 @@ def test_the_answer_to_the_question_removes_its_message(shared_window) -> None:
         person.window.controller.refresh()
         if secrecy is OPEN_QUESTION:
             person.window.command_actions["how-likely"].trigger()
-    assert view.told.text() == EMPTY
+    assert view.origin.text() == EMPTY
 
 
 def test_a_recording_gets_one_sentence(shared_window) -> None:
@@ -320,45 +300,25 @@ def test_a_recording_gets_one_sentence(shared_window) -> None:
     session.history.recording = Recording({}, frozenset(), complete=True)
     person, view = opened(shared_window, session)
     person.window.command_actions["how-likely"].trigger()
-    assert view.told.text() == as_sentence(inquiry.OF_FILE)
+    assert view.origin.text() == as_sentence(inquiry.OF_FILE)
     assert not view.job.runs
 
 
-def test_cancel_keeps_the_finished_runs(shared_window) -> None:
-    _, view = opened(shared_window, session_of(CRASH))
-    view.form.runs.setItemData(0, 100_000)
-    view.button.click()
-    while view.results.isHidden():
-        view.job.look()
-    view.button.click()
-    assert not view.job.runs
-    assert view.results.isVisible()
-
-
 @pytest.mark.slow
-def test_another_document_stops_the_workers(shared_window, qtbot, monkeypatch) -> None:
-    monkeypatch.setattr(
-        "raftviz.tools.futures.computation.Futures._are_workers_useful", lambda _: True
-    )
-    monkeypatch.setattr("raftviz.ui.tools.futures.inquiry.usable_cpus", lambda: 1)
-    before = set(multiprocessing.active_children())
-    person, view = opened(shared_window, session_of(CRASH))
-    view.form.runs.setItemData(0, 100_000)
-    view.button.click()
-    view.job.look()
-    assert set(multiprocessing.active_children()) - before
-    person.window.context.hide_panel("futures")
-    person.window.controller.open(session_of(CRASH))
-    assert (view.job.runs, view.inquiry) == (False, None)
-    qtbot.waitUntil(lambda: set(multiprocessing.active_children()) <= before, timeout=60_000)
-
-
-@pytest.mark.slow
-def test_futures_that_never_elect_a_leader_give_bounds_and_only_fill_their_own_bar(
-    shared_window,
-) -> None:
+def test_runs_that_never_elect_a_leader_give_bounds_and_have_their_own_place(shared_window) -> None:
     _, view = opened(shared_window, session_of("cluster 3\ncrash S1\ncrash S2\n"))
     simulate(view)
-    *timed, unfinished = view.results.chart.sides[0]
-    assert (sum(bar.share.count for bar in timed), unfinished.share.count) == (0, RUNS)
-    assert " ".join(view.results.time.text().split()).count("more than 500 ms") == 2
+    assert [dot.time_us for dot in view.table.strips[0].dots] == [None] * RUNS
+    assert [cell.text() for cell in view.table.cells[1][1:]] == ["more than 500 ms"] * 2
+
+
+@pytest.mark.slow
+def test_a_dot_opens_a_run_with_this_time_without_a_leader(shared_window) -> None:
+    person, view = opened(shared_window, session_of(CRASH))
+    simulate(view)
+    strip = view.table.strips[0]
+    QTest.keyClick(strip, Qt.Key.Key_Return)
+    person.window.controller.seek(ms(600) + strip.dots[0].time_us - 1)
+    assert leader_at(person.session.moment) is None
+    person.window.controller.seek(ms(600) + strip.dots[0].time_us)
+    assert leader_at(person.session.moment) is not None
