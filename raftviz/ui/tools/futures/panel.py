@@ -2,12 +2,13 @@
 
 from collections.abc import Callable
 from functools import partial
+from itertools import pairwise
 from pathlib import Path
 
 import attrs
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.core.explain.findings.election_start import election_start
 from raftviz.core.properties.check_context import log_holds
@@ -30,7 +31,7 @@ from raftviz.ui.base.widgets.background_job import BackgroundJob, JobPanel
 from raftviz.ui.base.widgets.buttons import link_button, option_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
-from raftviz.ui.base.widgets.layouts import PageArea, column_layout, order_focus, row_layout
+from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.tools.futures import contents, sentences
 from raftviz.ui.tools.futures.form import ONLY_LUCK, OutcomesForm
@@ -113,6 +114,7 @@ class OutcomesView(JobPanel):
             margins=0,
             spacing=6,
         )
+        self._above.addWidget(self.counts)
         row_layout(self._state, (self.told, 1), self.back, margins=0)
         more = FlowRow(self.copy, self.save, self.other_question, form.condition, spacing=12)
         page, self.area = QWidget(), PageArea()
@@ -258,7 +260,16 @@ class OutcomesView(JobPanel):
             self._above.insertWidget(1 if is_first else -1, self.counts)
             self.counts.show_sections(shown, labels)
         self._show_state()
-        order_focus(self)
+        self._order_focus()
+
+    def _order_focus(self) -> None:
+        """Let the Tab key follow the page. By default, a new widget is the last one of its window."""
+        form = self.form
+        fields = form.varied, form.values, form.runs, form.duration, form.luck, self.button
+        results = *self.table.strips, *self.counts.findChildren(QPushButton)
+        rest = self.copy, self.save, self.other_question, form.condition, self.back
+        for before, after in pairwise((*fields, *results, *rest)):
+            QWidget.setTabOrder(before, after)
 
     def _end(self, error: str) -> None:
         inquiry = self.inquiry
@@ -419,6 +430,7 @@ class OutcomesView(JobPanel):
         self.job.begin(inquiry)
         self._show_progress(inquiry.rows)
         self._show_state()
+        self._order_focus()
 
     # Use the results
 
