@@ -101,8 +101,8 @@ def _stall_dot(outcome: Outcome) -> RunDot | None:
         return None
     if not outcome.has_recovered:
         return RunDot(number, None, f"Run {number} never recovered.")
-    words = f"Run {number} stalled for {stall.length.words(duration_words)}."
-    return RunDot(number, stall.length.number, words)
+    words = f"Run {number} stalled for {stall.length_us.words(duration_words)}."
+    return RunDot(number, stall.length_us.number, words)
 
 
 def _leaderless_dot(outcome: Outcome) -> RunDot:

@@ -27,7 +27,7 @@ class OpenedRun:
     inquiry: Inquiry
     row: int
     number: int
-    last_action: int
+    last_action: int = -1
 
 
 class OpenedRuns:
@@ -36,16 +36,16 @@ class OpenedRuns:
     def __init__(self, context: AppContext) -> None:
         self._controller, self._modes = context.controller, context.modes
         self._runs: dict[Branch, OpenedRun] = {}
-        self._aside: Session | None = None
+        self._aside: tuple[Session, OpenedRun] | None = None
         self._left_at: Cursor | None = None
 
     @property
     def shown(self) -> OpenedRun | None:
         """The run that the window shows. A branch on which the user has acted is the user's own."""
         session = self._controller.session
+        if self._aside is not None and self._aside[0] is session:
+            return self._aside[1]
         run = self._runs.get(session.branch)
-        if session is self._aside:
-            return run or self._runs[session.history.root]
         return run if run and latest_action(session.moment) <= run.last_action else None
 
     def forget(self) -> None:
@@ -62,17 +62,17 @@ class OpenedRuns:
         if found.is_separate:
             session, first = self._separate(inquiry, run_text(found, number)), 0
             session.title = f"Run {number} with {found.label}"
-            branch, self._aside = session.branch, session
+            branch, self._aside = session.branch, (session, OpenedRun(inquiry, row, number))
             controller.show_aside(session)
         else:
             origin = inquiry.origin_of(row)
             self._look_at_side_of(origin)
             session, first = origin.session, start_of(origin.moment, inquiry.question).count
             branch = self._branch(inquiry, row, number, typical)
-        end = Moment(session.history, branch, len(branch), outcome.end_us)
-        self._runs[branch] = OpenedRun(inquiry, row, number, latest_action(end))
+            end = Moment(session.history, branch, len(branch), outcome.end_us)
+            self._runs.setdefault(branch, OpenedRun(inquiry, row, number, latest_action(end)))
         stall = outcome.stall
-        controller.marked_stall = stall and MarkedStall(branch, stall.start_us, stall.length)
+        controller.marked_stall = stall and MarkedStall(branch, stall.start_us, stall.length_us)
 
         def move() -> None:
             session.switch_to_branch(branch)
@@ -100,11 +100,9 @@ class OpenedRuns:
         self._controller.go(origin.branch, origin.moment.count, origin.moment.time_us)
 
     def _leave_aside(self) -> None:
-        if (session := self._aside) is not None:
-            if self._controller.session is session:
-                self._controller.leave_aside()
-            self._aside = None
-            self._runs.pop(session.history.root)
+        if self._aside is not None and self._aside[0] is self._controller.session:
+            self._controller.leave_aside()
+        self._aside = None
 
     @staticmethod
     def _separate(inquiry: Inquiry, text: str) -> Session:

@@ -17,6 +17,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.plurals import counted
 from raftviz.tools.futures.failure import failure_before
 from raftviz.tools.futures.paper import GRAPHS, Graph
 from raftviz.tools.futures.question import DURATION_US, FollowedEntry, FuturesError, FuturesQuestion
@@ -277,7 +278,7 @@ class OutcomesView(JobPanel):
             self._fail(error)
             return
         self._show_results(inquiry)
-        self.said.emit(self.answer.text())
+        self.said.emit(self.answer.text() or f"Simulated {counted(inquiry.finished, 'run')}.")
         if inquiry.graph is not None:
             self.graph_measured.emit(inquiry.graph.title)
         else:

@@ -83,9 +83,13 @@ def explanation(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
             notes.append(f"The runs leave out {counted(question.failure.omitted, 'later action')}.")
     if hides_violations(inquiry.origins[0].moment):
         notes.append(HIDDEN_VIOLATIONS)
-    elif inquiry.is_about_moment and not any(summary.violations for summary in summaries):
+    elif inquiry.is_about_moment and summaries and not any(map(_may_violate, summaries)):
         notes.append(NO_VIOLATION)
     return " ".join(filter(None, notes))
+
+
+def _may_violate(summary: Summary) -> bool:
+    return bool(summary.violations) or any(outcome.is_undecided for outcome in summary.outcomes)
 
 
 def answer_of(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:

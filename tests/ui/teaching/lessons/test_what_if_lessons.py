@@ -158,6 +158,7 @@ def test_a_repeated_failure_is_no_answer_to_a_task_about_futures(person):
     student.go_to("a-hundred-futures")
     view = person.window.panels["futures"].view
     view.form.runs.setItemData(0, 1)
+    view.form.duration.setCurrentText("for 0.5 s")
     pick(view.form.varied, "PreVote")
     finish(view)
     assert ABOUT_MOMENT in person.status

@@ -85,6 +85,7 @@ def test_the_sentence_names_the_site_of_the_leader(shared_window):
     assert "S1 in Oslo" in view.origin.text()
 
 
+@pytest.mark.long
 def test_each_typed_value_gets_a_row_with_a_dot_for_each_run(shared_window):
     _, view = measured(shared_window, varied="Election timeout", values="150-300, 200-400")
     assert [row[:2] for row in texts(view)] == [["150–300 ms", "2 of 2"], ["200–400 ms", "2 of 2"]]
@@ -97,6 +98,7 @@ def test_a_bad_value_is_refused_and_named(shared_window):
     assert not view.results.isVisible()
 
 
+@pytest.mark.long
 def test_runs_that_never_recover_have_no_place_on_the_axis(shared_window):
     _, view = measured(shared_window, SITES)
     assert texts(view)[0][1:4] == ["0 of 2", "never recovered", "never recovered"]
@@ -120,6 +122,7 @@ def test_a_dot_opens_its_run_at_the_marked_stall_and_the_way_back_loses_nothing(
     assert not view.back.isVisible()
 
 
+@pytest.mark.long
 def test_the_keyboard_opens_a_run_and_escape_leads_back(shared_window):
     person, view = measured(shared_window)
     cursor, strip = person.session.cursor, view.table.strips[0]
@@ -132,6 +135,7 @@ def test_the_keyboard_opens_a_run_and_escape_leads_back(shared_window):
     assert person.session.cursor == cursor
 
 
+@pytest.mark.long
 def test_a_new_choice_in_an_opened_run_repeats_the_users_own_failure(shared_window):
     _, view = measured(shared_window)
     failure = view.inquiry.question.failure
@@ -162,6 +166,7 @@ def test_cancel_keeps_the_finished_runs(shared_window):
     assert view.told.text() == panel.CANCELLED
 
 
+@pytest.mark.long
 def test_closing_the_page_stops_the_workers(shared_window, qtbot, monkeypatch):
     monkeypatch.setattr(
         "raftviz.tools.futures.computation.RowRuns._are_workers_useful", lambda _: True
