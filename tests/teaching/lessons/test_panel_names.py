@@ -2,6 +2,7 @@
 
 import pytest
 
+from raftviz.compat.panels import with_todays_controls
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.teaching.lessons.model.blocks import Prose
 from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
@@ -74,3 +75,18 @@ def test_a_title_is_read_as_the_stored_id(name: str, stored: str) -> None:
 def test_a_step_uses_a_linked_panel_under_each_name(name: str) -> None:
     step = LessonStep("Step", 1, (Prose(text=f"Open [it](view:{name}).", line=2),), "step")
     assert uses_panel(step, PanelId.SELECTION)
+
+
+@pytest.mark.parametrize(
+    ("stored", "shown"),
+    [
+        ("In the panel Futures, click Simulate.", "In the panel Outcomes, click Simulate."),
+        (
+            "Click Start in the *Election timeouts* panel.",
+            "Click Simulate in the *Outcomes* panel.",
+        ),
+        ("Start with short Election timeouts.", "Start with short Election timeouts."),
+    ],
+)
+def test_a_stored_task_names_todays_controls(stored: str, shown: str) -> None:
+    assert with_todays_controls(stored) == shown

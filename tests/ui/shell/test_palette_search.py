@@ -461,3 +461,15 @@ class TestLateResults:
         opened = start_search(person, "split vote")
         opened.finish_index()
         assert opened.watch_button.text() == dialog.START_LESSON
+
+
+@pytest.mark.parametrize(
+    ("typed", "command"),
+    [
+        ("compare outcomes", "compare-outcomes"),
+        ("outcomes", "futures"),
+        ("election timeouts", "election-timeouts"),
+    ],
+)
+def test_the_names_around_outcomes_find_their_own_commands(typed: str, command: str) -> None:
+    assert find_commands(COMMANDS, typed)[0].id == command

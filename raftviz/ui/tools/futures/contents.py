@@ -2,6 +2,7 @@
 
 import csv
 import io
+import textwrap
 from collections.abc import Callable, Sequence
 
 import attrs
@@ -18,6 +19,7 @@ from raftviz.tools.futures.variation import varied_setting
 from raftviz.ui.tools.futures.dots import DotAxis, RunDot
 from raftviz.ui.tools.futures.inquiry import Inquiry
 
+_HEADING_LETTERS = 21
 _SHORTEST_AXIS_US = 100 * US_PER_MS
 
 _STALL_TITLES = "Runs that\nrecovered", "Typical\nstall", "Worst\nstall", "Writes that\nsucceeded"
@@ -53,9 +55,10 @@ class TableContents:
 def contents_of(inquiry: Inquiry) -> TableContents:
     """Return the table with the runs that have finished so far."""
     rows, columns = inquiry.rows, _columns(inquiry)
-    cells = [(_heading(inquiry), *(column.title for column in columns))]
+    heading = textwrap.fill(_heading(inquiry), _HEADING_LETTERS)
+    cells = [(heading, *(column.title for column in columns))]
     for label, row in zip(inquiry.labels, rows, strict=True):
-        cells.append((label, *(column.cell(row) for column in columns)))
+        cells.append((label, *(_wrapped(column.cell(row)) for column in columns)))
     make_dot = _leaderless_dot if inquiry.is_about_moment else _stall_dot
     dots = [sorted(filter(None, map(make_dot, row.outcomes)), key=_order) for row in rows]
     longest_us = max((dot.time_us or 0 for row in dots for dot in row), default=0)
@@ -73,6 +76,11 @@ def contents_of(inquiry: Inquiry) -> TableContents:
             longest_us=max(longest_us, high_ms * US_PER_MS),
         )
     return TableContents(cells, tuple(column.meaning for column in columns), dots, axis)
+
+
+def _wrapped(cell: str) -> str:
+    """Put the longest text on two lines, which leaves room for the dots."""
+    return cell.replace(" ", "\n") if cell == table.NO_RECOVERY else cell
 
 
 def _columns(inquiry: Inquiry) -> Sequence[OutcomeColumn]:

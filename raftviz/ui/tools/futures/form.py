@@ -1,6 +1,6 @@
 """The fields in which the user says what varies, and what to observe."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from PySide6.QtCore import QObject, QSize, Signal
 from PySide6.QtWidgets import QLineEdit
@@ -24,7 +24,9 @@ _AUTOMATIC, _UNTIL_LEADER = -1, 0
 _UNTIL_LEADER_US = ms(10_000)
 """The longest duration of a future that ends at its first election."""
 
-_LONGEST_VALUES, _FIELD_LETTERS = 500, 31
+_LONGEST_VALUES, _FIELD_LETTERS = 500, 29
+_AROUND_TEXT = "000000"
+"""A text as wide as the padding and the arrow of a list."""
 
 
 def seconds_words(duration_us: int) -> str:
@@ -55,6 +57,23 @@ class _TypedField(QLineEdit):
         return QSize(width, super().sizeHint().height())
 
 
+class _ShortBox(ComboBox):
+    """A list that is only as wide as its chosen entry, so that the fields fit on one line."""
+
+    def __init__(self, name: str = "", items: Iterable[tuple[str, object]] = ()) -> None:
+        super().__init__(name, items)
+        self.currentTextChanged.connect(self.updateGeometry)
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        width = self.fontMetrics().horizontalAdvance(f"{self.currentText()}{_AROUND_TEXT}")
+        return QSize(width, super().sizeHint().height())
+
+    @guarded(default=QSize())
+    def minimumSizeHint(self) -> QSize:
+        return self.sizeHint()
+
+
 class OutcomesForm(QObject):
     """Owns the fields, which the page places, and keeps them consistent."""
 
@@ -69,21 +88,20 @@ class OutcomesForm(QObject):
         """Whether someone has chosen what varies. Until then, the page suggests it."""
         self._choices: list[VariedSetting | Graph] = []
         self._typed: dict[str, str] = {}
-        self.varied = ComboBox()
+        self.varied = _ShortBox()
         self.label = field_label("Vary", self.varied)
         self.values = _TypedField(
             "Values", _LONGEST_VALUES, "Separate the values with commas, and press Enter."
         )
-        self.runs = ComboBox("Runs in each row", [(f"{n:,} runs", n) for n in _RUNS])
+        self.runs = _ShortBox("Runs in each row", [(f"{n:,} runs", n) for n in _RUNS])
         lengths = [(f"for {seconds_words(time_us)}", time_us) for time_us in _DURATIONS_US]
-        self.duration = ComboBox(
+        self.duration = _ShortBox(
             "Watched time", [("", _AUTOMATIC), *lengths, ("until elected", _UNTIL_LEADER)]
         )
         self.duration.setToolTip(
             "How long each run is watched. With “until elected”, it ends\nas soon as there's a new leader, or "
             f"after {seconds_words(_UNTIL_LEADER_US)}."
         )
-        self.duration.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         self.show_automatic(DURATION_US)
         self.luck = CheckBox("Was it luck?")
         self.luck.setToolTip(
@@ -166,7 +184,6 @@ class OutcomesForm(QObject):
     def show_automatic(self, duration_us: int) -> None:
         """Say which watched time raftviz has chosen."""
         self.duration.setItemText(0, f"for {seconds_words(duration_us)} (auto)")
-        self.duration.updateGeometry()
 
     def show_question(self, question: FuturesQuestion) -> None:
         """Ask about the moment. If the fields don't offer a number or a duration, choose the next higher one."""

@@ -24,6 +24,7 @@ from raftviz.tools.futures.question import DURATION_US, FollowedEntry, FuturesEr
 from raftviz.tools.futures.request import outcomes_question
 from raftviz.tools.futures.rows import Row
 from raftviz.tools.futures.variation import varied_settings
+from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.player import FRAME_MS
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -98,6 +99,7 @@ class OutcomesView(JobPanel):
         self.save = link_button("Save as CSV…", self._ask_for_file)
         for button in (self.button, self.back):
             button.setProperty("small", "true")
+        set_style_property(self.told, "tone", "strong")
         policy = self.bar.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
         self.bar.setSizePolicy(policy)
@@ -105,25 +107,20 @@ class OutcomesView(JobPanel):
         fields = FlowRow(
             form.label, form.varied, form.values, form.runs, form.duration, form.luck, self.button
         )
-        self.results, self._state = QWidget(), QWidget()
-        self._above = column_layout(
-            self.results,
-            self.answer,
-            self.table,
-            self.notes,
-            self.explanation,
-            margins=0,
-            spacing=6,
-        )
-        self._above.addWidget(self.counts)
-        row_layout(self._state, (self.told, 1), self.back, margins=0)
-        more = FlowRow(self.copy, self.save, self.other_question, form.condition, spacing=12)
+        self.results = QWidget()
+        parts = self.answer, self.table, self.notes, self.explanation, self.counts
+        self._result_column = column_layout(self.results, *parts, margins=0, spacing=4)
+        more = FlowRow(self.copy, self.save, self.other_question, form.condition, spacing=8)
         page, self.area = QWidget(), PageArea()
-        column_layout(page, self.results, more, None, margins=(12, 0, 10, 6), spacing=6)
+        column_layout(
+            page, fields, self.bar, self.results, 4, more, None, margins=(12, 0, 10, 6), spacing=1
+        )
         self.area.setWidget(page)
-        top = column_layout(None, self.origin, fields, self.bar, margins=(12, 6, 10, 0), spacing=3)
-        below = column_layout(None, self._state, margins=(12, 2, 10, 2))
-        column_layout(self, top, (self.area, 1), below, margins=0, spacing=0)
+        top = row_layout(None, (self.origin, 1), (self.told, 1), self.back, margins=(12, 2, 10, 2))
+        top.addStrut(
+            self.back.sizeHint().height()
+        )  # The dots stay in place when the button appears.
+        column_layout(self, top, (self.area, 1), margins=0, spacing=0)
         self.setFocusProxy(self.button)
 
     # Display
@@ -214,20 +211,22 @@ class OutcomesView(JobPanel):
         self._show_place(outdated or (CANCELLED if is_cut_short else ""))
 
     def _show_place(self, warning: str) -> None:
-        """Say which run the window shows, and offer the way back."""
+        """Say which run the window shows, or a warning, in the place of the first sentence."""
         run, words = self.opened.shown, ""
         if run is not None and run.inquiry is self.inquiry:
             dots = (dot for dot in self.table.strips[run.row].dots if dot.number == run.number)
             words = f"{run.inquiry.labels[run.row]}: {next((dot.words for dot in dots), '')}"
+            if not run.inquiry.is_about_moment:
+                words += " The slider outlines the stall."
             self.table.mark(run.row, run.number)
         else:
             self.table.mark(None, None)
         self.told.setText(words or warning)
-        set_style_property(self.told, "tone", "strong")
         self.back.setText(BACK if run else "Go to that moment")
         self.back.setAccessibleName(self.back.text())
         self.back.setVisible(run is not None or warning == ELSEWHERE)
-        self._state.setVisible(run is not None or bool(warning))
+        self.told.setVisible(bool(words or warning))
+        self.origin.setVisible(not (words or warning))
 
     def _show_progress(self, rows: list[Row]) -> None:
         inquiry = self.inquiry
@@ -257,8 +256,8 @@ class OutcomesView(JobPanel):
                 label for label, row in zip(inquiry.labels, rows, strict=True) if row.outcomes
             ]
             is_first = inquiry.is_about_moment or not sections.keys() <= {*_ABOUT_LEADERS}
-            self._above.removeWidget(self.counts)
-            self._above.insertWidget(1 if is_first else -1, self.counts)
+            self._result_column.removeWidget(self.counts)
+            self._result_column.insertWidget(1 if is_first else -1, self.counts)
             self.counts.show_sections(shown, labels)
         self._show_state()
         self._order_focus()
@@ -266,9 +265,17 @@ class OutcomesView(JobPanel):
     def _order_focus(self) -> None:
         """Let the Tab key follow the page. By default, a new widget is the last one of its window."""
         form = self.form
-        fields = form.varied, form.values, form.runs, form.duration, form.luck, self.button
+        fields = (
+            self.back,
+            form.varied,
+            form.values,
+            form.runs,
+            form.duration,
+            form.luck,
+            self.button,
+        )
         results = *self.table.strips, *self.counts.findChildren(QPushButton)
-        rest = self.copy, self.save, self.other_question, form.condition, self.back
+        rest = self.copy, self.save, self.other_question, form.condition
         for before, after in pairwise((*fields, *results, *rest)):
             QWidget.setTabOrder(before, after)
 
@@ -440,7 +447,7 @@ class OutcomesView(JobPanel):
         if self.inquiry is not None:
             self.opened.open(self.inquiry, row, number, typical)
             self._show_state()
-            self.said.emit(self.told.text())
+            announce(self, self.told.text())
 
     def _open_typical(self, run: TypicalRun) -> None:
         rows = self.inquiry.rows if self.inquiry else []

@@ -53,12 +53,12 @@ class OutcomeTable(QWidget):
         for labels, texts in zip(self.cells, contents.cells, strict=True):
             for label, text in zip(labels, texts, strict=True):
                 label.setText(text)
-        titles = [" ".join(title.split()) for title in contents.cells[0]]
         for label, meaning in zip(self.cells[0][1:], contents.meanings, strict=True):
             label.setToolTip(meaning)
         for strip, dots, texts in zip(self.strips, contents.dots, contents.cells[1:], strict=True):
             strip.dots = dots
-            strip.setAccessibleName(". ".join(map(": ".join, zip(titles, texts, strict=True))))
+            figures = map(": ".join, zip(contents.cells[0], texts, strict=True))
+            strip.setAccessibleName(". ".join(figures).replace("\n", " "))
         for part in (self.heading, *self.strips):
             part.axis, part.theme = contents.axis, self._theme
         self.heading.updateGeometry()

@@ -64,7 +64,7 @@ def click(view, row, at):
 
 
 def texts(view):
-    return [[cell.text() for cell in cells] for cells in view.table.cells[1:]]
+    return [[cell.text().replace("\n", " ") for cell in cells] for cells in view.table.cells[1:]]
 
 
 def test_the_page_starts_by_itself_with_the_failure_and_suggested_timeouts(shared_window):
