@@ -472,4 +472,4 @@ class TestLateResults:
     ],
 )
 def test_the_names_around_outcomes_find_their_own_commands(typed: str, command: str) -> None:
-    assert find_commands(COMMANDS, typed)[0].id == command
+    assert find_commands(typed, COMMANDS)[0].id == command

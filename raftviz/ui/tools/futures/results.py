@@ -37,6 +37,7 @@ class OutcomeTable(QWidget):
         super().__init__()
         self._theme, self._is_narrow = LIGHT, False
         self.heading = AxisHeading()
+        self.heading.setParent(self)
         self.cells: list[list[QLabel]] = []
         self.strips: list[DotStrip] = []
         self._grid = QGridLayout(self)
