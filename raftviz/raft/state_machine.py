@@ -227,8 +227,8 @@ def passenger_of(text: str) -> str:
 
 
 def numbered_booking(number: int) -> str:
-    """Return a booking with a number instead of a passenger's name, such as ``book #12``."""
-    return f"book #{number}"
+    """Return a booking with a reference instead of a passenger's name, such as ``book B12``."""
+    return f"book B{number}"
 
 
 @lru_cache(maxsize=256)
@@ -245,7 +245,8 @@ def command_words(text: str) -> str:
     text = for_display(text)
     match text.split():
         case ["book", passenger]:
-            return f"booking {passenger}" if passenger[0] == "#" else f"{passenger}'s booking"
+            is_numbered = passenger[0] == "B" and passenger[1:].isdigit()
+            return f"booking {passenger}" if is_numbered else f"{passenger}'s booking"
         case ["lock" | "unlock" as verb, who]:
             return f"{verb} {'for' if verb == 'lock' else 'by'} {who}"
         case ["del", key]:

@@ -6,8 +6,10 @@ import pytest
 
 from raftviz.core.properties import log_order
 from raftviz.core.properties.branch_facts import BranchFacts
+from raftviz.core.properties.checker import Checker
 from raftviz.core.properties.client_operations import check_operations, note_if_checkable
 from raftviz.core.properties.linearizability import ResponseVerdict
+from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.raft.cluster import Options
 from tests.core.properties.client_requests import request
@@ -95,3 +97,26 @@ def test_another_order_than_that_of_the_log_can_explain_a_result(
     request(it, "get y", value)
 
     assert verdicts(it.world).popitem()[1] is verdict
+
+
+def test_a_write_that_takes_effect_after_its_deadline_needs_no_search(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.delattr(log_order.DeferredSearch, "result")
+    world = led_by(1, 3, options=Options(machine="counter"))
+    do(world, "load 100 deadline 5ms")
+    run(world, 100)
+    do(world, "load 100 deadline 1s")
+    run(world, 200)
+
+    assert set(verdicts(world).values()) == {FINE}
+
+
+@pytest.mark.slow
+def test_a_check_that_gave_up_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(log_order.LogOrder, "with_return", lambda *_: None)
+    world = a_world(3, load=200, deadline_us=ms(100), options=Options(machine="counter"))
+    world.watcher = checker = Checker(world.history)
+    run(world, 500)
+
+    assert checker.has_given_up(world.branch)

@@ -277,6 +277,17 @@ def test_held_delayed_and_duplicated_messages_are_the_same_after_writing_and_rea
 
 
 @pytest.mark.slow
+def test_a_load_is_the_same_after_writing_and_reading() -> None:
+    world = a_world(3, load=30, deadline_us=ms(100), options=Options(machine="seats", sessions=2))
+    run(world, 500)
+    do(world, "load 10 deadline 2s")
+    run(world, 200)
+    do(world, "load off")
+
+    assert_round_trip(world.history)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("machine", ["map", "counter", "lock"])
 def test_each_type_of_state_machine_is_the_same_after_writing_and_reading(machine: str) -> None:
     command = {"map": "x=1", "counter": "+3", "lock": "lock me"}[machine]

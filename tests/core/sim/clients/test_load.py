@@ -7,6 +7,7 @@ import pytest
 from raftviz.core.compare.write_counts import BranchWrites
 from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.scenario.fingerprint import trace_hash
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.sim.clients.client import ASK, RETRY
 from raftviz.core.sim.links.sites import RoundTrip, Site, Sites
@@ -15,7 +16,7 @@ from raftviz.core.sim.pending_events import pending_events
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
 from raftviz.system.input_errors import ScriptError
-from tests.core.sim.worlds import HEAD, a_world, do, led_by, run
+from tests.core.sim.worlds import HEAD, a_world, do, led_by, replay_actions, run
 from tests.work_counter import work_of
 
 
@@ -136,3 +137,14 @@ def test_ten_times_the_load_costs_at_most_twelve_times_as_much(crashes: tuple[st
         BranchWrites().counts(world.moment)
 
     assert work_of(lambda: simulate(400)) <= 12 * work_of(lambda: simulate(40))
+
+
+def test_actions_on_the_load_and_its_messages_replay_from_their_texts() -> None:
+    world = a_world(3)
+    do(world, "load 50 deadline 100ms")
+    run(world, 21)
+    do(world, "drop ClientRequest L1 -> *")
+    run(world, 200)
+    do(world, "load off")
+
+    assert trace_hash(replay_actions(world.branch, world.history)) == trace_hash(world.history)

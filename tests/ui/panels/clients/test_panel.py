@@ -6,13 +6,18 @@ from PySide6.QtGui import QWheelEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.core.compare.write_counts import Stall
+from raftviz.core.compare.write_words import stall_words
 from raftviz.core.session.session import Session
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.settings import Settings
+from raftviz.core.sim.units import ms
 from raftviz.raft.variants import variant_rules
 from raftviz.tools.search.random.campaign import CampaignRun, run_seed
 from raftviz.ui.base.layout_names import LESSON
 from raftviz.ui.base.theme.theme import DARK
+from raftviz.ui.panels.clients.load_rows import LOAD_ROWS
 from raftviz.ui.panels.clients.model import ChartOperation
 from raftviz.ui.panels.clients.panel import ClientsChart, ClientsView
 from tests.core.sim.whiteboards import play
@@ -266,3 +271,28 @@ def test_empty_rows_give_way_to_a_waiting_client(person: Person) -> None:
     person.press("F5")
 
     assert view(person).chart._seen().clients == (-13,)
+
+
+def without_a_majority(shared_window: SharedWindow, settings: Settings) -> ClientsView:
+    session = Session.of_settings(settings)
+    session.advance_to(ms(500))
+    for server in (1, 2):
+        session.dispatch(Crash(server))
+    session.advance_to(ms(2_000))
+    person = shared_window.open(session)
+    person.window.context.actions["clients"].trigger()
+    return view(person)
+
+
+@pytest.mark.slow
+def test_a_load_has_three_rows_however_many_clients_it_needs(shared_window: SharedWindow) -> None:
+    seen = without_a_majority(shared_window, Settings(servers=3, load=50)).chart._seen()
+
+    assert (seen.clients, seen.load_rows) == ((), LOAD_ROWS)
+
+
+@pytest.mark.slow
+def test_the_stall_of_one_patient_client_leads(shared_window: SharedWindow) -> None:
+    panel = without_a_majority(shared_window, Settings(servers=3, requests_us=ms(100)))
+
+    assert stall_words(Stall(ms(500), ms(2_000), is_cut_off=True)) in panel.writes.text()

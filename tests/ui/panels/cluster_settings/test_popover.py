@@ -183,6 +183,13 @@ def test_the_regular_requests_can_be_set(person, popover):
     assert person.state.clients[-1].every_us == ms(20)
 
 
+def test_a_new_deadline_keeps_the_load(person, popover):
+    type_value(popover.editors["Load"], "50")
+    type_value(popover.editors["Deadline"], "400")
+    load = person.state.network.load
+    assert (load.rate, load.deadline_us) == (50, ms(400))
+
+
 def test_playback_continues_and_the_response_time_is_shown(person, popover):
     popover.send.click()
     type_value(popover.editors["Loss"], "1")

@@ -3,6 +3,8 @@
 import pytest
 
 from raftviz.core.compare.results import BranchResults
+from raftviz.core.compare.write_counts import BranchWrites
+from raftviz.core.compare.write_words import counts_words
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session.linked_cursors import LinkedCursors
 from raftviz.core.session.session import Session
@@ -112,3 +114,18 @@ def test_a_response_that_is_still_missing_counts_as_the_slowest():
 
 def test_a_time_without_a_leader_that_has_not_ended_is_a_bound():
     assert "spent more than 1,200 ms longer" in sentence_of(pair("crash S2\ncrash S3"))
+
+
+@pytest.mark.slow
+def test_under_a_load_the_counts_come_first():
+    beside = pair("crash S2\ncrash S3", "load=20 deadline=300ms")
+    counts = BranchWrites().counts(beside.cursors[0].moment)
+
+    assert sentence_of(beside).startswith(f"In “A”, {counts_words(counts)};")
+
+
+@pytest.mark.slow
+def test_with_a_patient_client_the_longest_stall_comes_first():
+    sentence = sentence_of(pair("crash S2\ncrash S3", "requests=100ms"))
+
+    assert "more than 1,200 ms in “B”" in sentence.partition(". ")[0]

@@ -19,6 +19,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.core.sim.secrecy.rules import Secrecy
+from raftviz.raft.addresses import LOAD_CLIENTS
 from raftviz.raft.extensions.reasons import COUNT_PRE_VOTE
 from raftviz.raft.messages import (
     AppendEntriesRequest,
@@ -28,7 +29,7 @@ from raftviz.raft.messages import (
     agreement_of,
     carries_data,
 )
-from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT
+from raftviz.raft.reasons import COUNT_COPY, COUNT_VOTE, HOLD_COMMIT, SEND_TO_LEADER
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.broadcasts import (
     shortfall_marks,
@@ -46,6 +47,7 @@ from raftviz.ui.stage.diagram.events.messages import (
     STILL_LEADER,
     MessageIndex,
     ended_flight,
+    serves_load,
     serves_read,
 )
 from raftviz.ui.stage.diagram.events.model import (
@@ -379,7 +381,14 @@ def _content(flight: Flight) -> object:
 
 
 def is_routine(record: Record) -> bool:
-    """Return whether an event belongs to a heartbeat that changes nothing, and for which no read waits."""
+    """Return whether an event belongs to a heartbeat that changes nothing, and for which no read waits.
+
+    The requests of a load are routine, too, until they change a log.
+    """
+    if record.part in LOAD_CLIENTS:
+        return True
+    if serves_load(ended_flight(record)):
+        return isinstance(record.event, Lost) or record.has(SEND_TO_LEADER)
     if len(record.because) != 1 or record.because[0].reason.id not in HEARTBEAT_IDS:
         return False
     role = record.before.server.role if isinstance(record.before, Host) else None

@@ -11,6 +11,7 @@ from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Part, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.raft import messages as raft
+from raftviz.raft.addresses import LOAD_CLIENTS
 from raftviz.raft.server import Leader
 from raftviz.ui.stage.diagram.events.model import Fate, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
@@ -42,6 +43,11 @@ def ended_flight(record: Record) -> Flight | None:
         case Delivered(flight=flight, waits=False) | Lost(flight=flight) if flight.cause >= 0:
             return flight
     return None
+
+
+def serves_load(flight: Flight | None) -> bool:
+    """Return whether a message is from or to a client of a load."""
+    return flight is not None and min(flight.source, flight.target) in LOAD_CLIENTS
 
 
 def serves_read(message: raft.Message, leader: Part | None, follower: int) -> bool:

@@ -26,7 +26,7 @@ from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.faults import faults_in, link_words
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
-from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight
+from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight, serves_load
 from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote, MessageArrow
 from raftviz.ui.stage.diagram.events.scope import FailedTerms
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds
@@ -176,6 +176,8 @@ def _gap_words(end: Moment, events: range, length: str) -> str:
     """Return the label of a gap: what was sent and lost in it, unless that is unknown or hidden."""
     sample = {*events[:_SAMPLE], *events[-_SAMPLE:]}
     ended = {at: it for at in sample if (it := ended_flight(end.branch[at]))}
+    if any(map(serves_load, ended.values())):
+        return f"no log changed for {length}"
     ended = {at: it for at, it in ended.items() if min(it.source, it.target) > 0}
     if not any(isinstance(end.branch[at].event, Delivered) for at in sample):
         is_certain = len(sample) == len(events) or _is_disconnected(end, events.stop)
