@@ -19,8 +19,9 @@ class LoadCounts(NamedTuple):
 
     @property
     def title(self) -> str:
-        """The first line of the figure."""
-        return f"{self.succeeded:,} ok"
+        """The first line of the figure. A low figure has no other, so this one shows that some writes went wrong."""
+        ended = self.succeeded + self.failed + self.unknown
+        return f"{self.succeeded:,}/{ended:,} ok" if ended > self.succeeded else f"{ended:,} ok"
 
     @property
     def statuses(self) -> tuple[str, ...]:
