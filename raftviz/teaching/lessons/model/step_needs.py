@@ -19,7 +19,7 @@ _SETTINGS = (
 
 _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
     "crash-leader": (),
-    "partition": (acts.SplitAction,),
+    "partition": (acts.Partition, acts.SplitAction),
     "heal": (acts.Heal,),
     "type-request": (acts.Request,),
     "read-from": (),
@@ -109,7 +109,8 @@ def tools_of(lesson: Lesson, step: LessonStep) -> tuple[str, ...]:
     named = {*subjects(step.needs, "tool")}
     if _student_chooses(lesson):
         allows = (lesson.rules or ChallengeRules()).allows
-        usual = {id_ for id_ in _USUAL_TOOLS if any(allows(kind.word) for kind in _TOOLS[id_])}
+        allowed = {kind for kind in acts.ACTIONS if allows(kind.word)}
+        usual = {id_ for id_ in _USUAL_TOOLS if allowed.intersection(_TOOLS[id_])}
         if lesson.lists_moves:
             usual = {id_ for id_, word in _MOVE_TOOLS.items() if allows(word)}
         return tuple(id_ for id_ in _TOOLS if id_ in named | usual)
