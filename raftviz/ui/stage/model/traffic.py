@@ -70,9 +70,14 @@ class TrafficTracker:
         basis = run, state.backdrop, self._terms if has_words else None
         flights, old = self._flights if basis == self._basis else {}, self._messages
 
+        # A load never lets the links drain, so planning the courses would take seconds for each frame.
+        has_load = cluster.network.load or any(
+            it.load and it.operation for it in cluster.clients.values()
+        )
+
         def described(flight: Flight) -> MessageState:
             if has_words:
-                return _with_past(state, flight, finder.start(moment, flight))
+                return _with_past(state, flight, None if has_load else finder.start(moment, flight))
             return message_state(state, flight, has_words=False)
 
         self._messages = {
