@@ -11,7 +11,7 @@ from functools import partial
 from raftviz.core.offers import clients, members, moves, network
 from raftviz.core.offers.mishaps import LOSE_OR_HOLD, failing_moves, mishap_offers
 from raftviz.core.offers.offer import Offer, group_of, offer_of, possible
-from raftviz.core.offers.sites import place_offers, site_offers
+from raftviz.core.offers.sites import place_offers, server_moves, site_crashes, site_offers
 from raftviz.core.session.selection import (
     Picked,
     PickedClient,
@@ -96,6 +96,8 @@ CLUSTER_OFFERS = {
     "crash-leader": _leader_crash,
     "heal": network.heal_offer,
     "add-server": members.growth_offer,
+    "crash-a-site": site_crashes,
+    "move-a-server": server_moves,
 }
 """The function that returns each offer for the whole cluster, by its id."""
 

@@ -4,19 +4,23 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.core.offers.offer import Offer, offer_of
+from raftviz.core.offers.offer import Offer, group_of, offer_of
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.history import Moment
 
 
 def site_offers(moment: Moment, site: str) -> tuple[Offer, Offer]:
     """Return *Crash* or *Restart*, and *Isolate* or *Reconnect*, for a whole site."""
-    power = _site_offer(moment, "Crash", site, acts.CrashSite(site))
+    power = _crash(moment, site)
     if acts.CrashSite(site).why_not(moment.state) and moment.network.sites.servers_in(site):
         power = _site_offer(moment, "Restart", site, acts.RestartSite(site))
     if site in moment.network.isolated:
         return power, _reconnection(moment, site)
     return power, _site_offer(moment, "Isolate", site, acts.IsolateSite(site))
+
+
+def _crash(moment: Moment, site: str) -> Offer:
+    return _site_offer(moment, "Crash", site, acts.CrashSite(site))
 
 
 def _site_offer(moment: Moment, verb: str, site: str, action: acts.Action) -> Offer:
@@ -42,3 +46,21 @@ def place_offers(moment: Moment, server: int) -> Iterator[Offer]:
         if site != sites.site_of(server):
             names = "place", f"Move to {site}", f"Move {name} to {site}"
             yield offer_of(moment, names, acts.Place(server, site))
+
+
+def site_crashes(moment: Moment) -> Offer:
+    """Return the group with the crash of each site."""
+    names = moment.network.sites.names
+    return group_of(
+        "crash-a-site", "Crash a site", lambda: (_crash(moment, site) for site in names)
+    )
+
+
+def server_moves(moment: Moment) -> Offer:
+    """Return the group with the moves of each server to the other sites."""
+
+    def find_choices() -> Iterator[Offer]:
+        for server in moment.servers:
+            yield from place_offers(moment, server)
+
+    return group_of("move-a-server", "Move a server", find_choices)

@@ -144,6 +144,12 @@ def _reaches(scene: StateView, host: Host | None, other: Host | None) -> Value:
     return host is not None and other is not None and not scene.network.is_cut(host.id, other.id)
 
 
+def _servers_in(scene: StateView, typed: Value) -> Value:
+    sites = scene.network.sites
+    site = sites.find(str(typed))
+    return len(sites.servers_in(site)) if site else None
+
+
 def _disk_time(scene: StateView, host: Host | None) -> Value:
     return host and in_ms(settings_of(scene.settings, scene.network, host.id).disk_us[1])
 
@@ -323,6 +329,12 @@ FUNCTIONS: dict[str, Function] = {
         "whether the network can deliver messages from S1 to S2",
         SWITCH,
         (SERVER, SERVER),
+    ),
+    "servers_in": Function(
+        _servers_in,
+        'servers_in("Oslo")',
+        "how many servers are in this site, including crashed ones",
+        arguments=(TEXT,),
     ),
     "in_flight": Function(
         _in_flight,

@@ -19,6 +19,8 @@ _SETTINGS = (
 
 _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
     "crash-leader": (),
+    "crash-a-site": (acts.CrashSite,),
+    "move-a-server": (acts.Place,),
     "partition": (acts.Partition, acts.SplitAction),
     "heal": (acts.Heal,),
     "type-request": (acts.Request,),
@@ -53,7 +55,7 @@ _RARE_OFFERS: dict[str, tuple[type[acts.Action], ...]] = {
 """The buttons of a selected server that only some steps need, and their actions."""
 
 _CARD_CONTROLS: dict[CardControl, tuple[type[acts.Action], ...]] = {
-    "crash": (acts.Crash, acts.Restart, acts.Tear, acts.EachServerAction),
+    "crash": (acts.Crash, acts.Restart, acts.Tear, acts.RestartSite),
     "timeout": (acts.Timeout, acts.Elect, acts.ReachVoters),
     "copy": (acts.Copy,),
     "write": (acts.Request,),

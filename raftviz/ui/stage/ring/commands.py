@@ -23,6 +23,8 @@ def _moment(context: AppContext) -> Moment:
 _MESSAGE = "Message"
 """The group of the commands for a selected message."""
 
+_NEEDS_SITES = "The cluster needs sites with running servers."
+
 
 def action_command(
     kind: type[acts.Action],
@@ -139,6 +141,16 @@ COMMANDS: tuple[WindowCommand, ...] = (
         acts.Crash, ("crash-leader", "Crash the leader", "Cluster"), "!",
         "Crash the leader. It loses everything that isn't on disk.",
         short="Crash leader", says=None,
+    ),
+    action_command(
+        acts.CrashSite, ("crash-a-site", "Crash a site…", "Cluster"), "",
+        "Crash all servers in a site at once. You choose the site.",
+        hint=_NEEDS_SITES, short="Crash a site",
+    ),
+    action_command(
+        acts.Place, ("move-a-server", "Move a server to another site…", "Cluster"), "",
+        "Choose a server and its new site. It keeps running, with everything it has stored.",
+        hint=_NEEDS_SITES, short="Move a server",
     ),
     action_command(
         acts.Restart, ("restart", "Restart", "Cluster"), "R",
