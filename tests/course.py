@@ -2,7 +2,7 @@
 
 Many tests use a lesson only as material, and know its steps and answers. So raftviz sees a sample course, in which
 the small files in ``SAMPLES`` replace those with the same names. Tests of what students really get use the fixture
-``shipped``, and must not name a step of the lessons 1 to 18.
+``shipped``, and must not name a step of the lessons 1 to 19.
 """
 
 import atexit

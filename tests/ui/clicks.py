@@ -5,7 +5,7 @@ Usage: python -m tests.ui.clicks [--repeats N] [--limit RATIO] [--only JOURNEY,.
 Each journey runs in a new process with new settings, in a window of 1366x768 without a screen. It begins on
 the home page and pauses between clicks, so that the work of an idle window happens as it does for a user.
 A reference task runs before and after each click. The last line counts the interactions whose median
-takes more than RATIO reference tasks. The journey "course" (Next in all 18 lessons) runs only with --only.
+takes more than RATIO reference tasks. The journey "course" (Next in all 19 lessons) runs only with --only.
 """
 
 # ruff: noqa: B023, T201 - each lambda runs at once, and this script prints its results
@@ -165,7 +165,7 @@ def lesson(user):
 def course(user):
     from raftviz.teaching.lessons.library.catalog import lessons_in, shipped_folder
 
-    for number, path in enumerate(list(lessons_in(shipped_folder()))[:18], 1):
+    for number, path in enumerate(list(lessons_in(shipped_folder()))[:19], 1):
         user.measure(
             f"open lesson {number}", lambda: user.window.lessons.open(path.stem[3:]), pause=0.05
         )

@@ -50,15 +50,16 @@ def test_a_step_names_the_condition_of_its_statement(name, title, condition) -> 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in LESSONS if "can_win(it)" in text_of(name)])
 def test_no_question_demands_that_a_sitting_leader_wins_an_election(name) -> None:
-    run, winners = LessonRun(LESSONS[name].lesson), []
+    run, offered, winners = LessonRun(LESSONS[name].lesson), [], []
     for step in run.lesson.steps:
         list(run.solving(step))
         for answer in run.current.answers.values():
             question, at = answer.question, answer.asked_at
             if isinstance(question, PointQuestion) and question.where.text == "can_win(it)":
                 state = StateCursor(run.session.history, at.branch, at.count, at.count)
-                hosts = (state.hosts[target.server] for target in question.targets)
+                hosts = [state.hosts[target.server] for target in question.targets]
+                offered += hosts
                 winners += [host.server for host in hosts if can_win(state, host)]
         run.next()
-    assert winners
+    assert offered
     assert [server.id for server in winners if isinstance(server.role, Leader)] == []

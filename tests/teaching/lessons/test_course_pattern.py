@@ -83,9 +83,9 @@ def test_the_student_is_one_server_throughout_a_part(steps):
     assert you == [you[0]] * len(steps)
 
 
-def test_the_18_lessons_have_at_most_155_steps():
-    assert len(COURSE) == 18
-    assert sum(len(lesson.steps) for lesson in COURSE.values()) <= 155
+def test_the_19_lessons_have_at_most_161_steps():
+    assert len(COURSE) == 19
+    assert sum(len(lesson.steps) for lesson in COURSE.values()) <= 161
 
 
 @pytest.mark.parametrize(("number", "is_beyond"), [(10, False), (13, True)])

@@ -139,7 +139,7 @@ def test_random_actions_with_the_clock_leave_a_way_or_a_note(found: LessonFile, 
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("found", SHIPPED[:18], ids=_name)
+@pytest.mark.parametrize("found", SHIPPED[:19], ids=_name)
 def test_a_student_can_resume_a_lesson_near_its_end(found: LessonFile) -> None:
     run = LessonRun(found.lesson)
     for step in found.lesson.steps[:-2]:
@@ -189,7 +189,7 @@ def test_the_twelve_basic_lessons_take_at_most_137_minutes() -> None:
     assert sum(lesson_file.lesson.minutes for lesson_file in SHIPPED[:12]) <= 137
 
 
-@pytest.mark.parametrize("found", SHIPPED[:18], ids=_name)
+@pytest.mark.parametrize("found", SHIPPED[:19], ids=_name)
 def test_a_lesson_about_raft_has_two_answers_on_the_picture(found: LessonFile) -> None:
     questions = (question for step in found.lesson.steps for question in step.predictions)
     assert (

@@ -159,7 +159,7 @@ def test_the_first_frame_imports_no_simulation_and_no_controller() -> None:
 
 @pytest.mark.usefixtures("shipped")
 def test_the_main_path_has_17_lessons() -> None:
-    assert len(Course(ProgressStore()).lessons) == 17
+    assert len(Course(ProgressStore()).lessons) == 18
 
 
 @pytest.mark.usefixtures("shipped")

@@ -61,7 +61,7 @@ def test_only_lesson_5_is_not_on_the_main_path():
         ((1, 2, 3, 4, 5), OPTIONAL, 6),
         ((1, 2, 3, 4, 5, 6), OPTIONAL, 7),
         ((1, 2, 4, 5, 6), OPTIONAL, 3),
-        ((1, 2, 3, 4, *range(6, 19)), "batching-and-pipelining", 5),
+        ((1, 2, 3, 4, *range(6, 20)), "where-do-the-servers-go", 5),
     ],
 )
 def test_the_main_path_comes_first(finished, last, following):
@@ -123,8 +123,8 @@ def test_the_count_and_the_bar_agree_with_the_ticks_in_the_list(person):
     finish(person.window.lessons.progress.store, 1, 2, 3, 4, 5)
     person.home("")
     bar = person.window.home.page.sheet.findChild(CourseProgress)
-    assert bar.accessibleName().startswith("5 of 18 lessons finished\n")
-    assert bar.part == 5 / 18
+    assert bar.accessibleName().startswith("5 of 19 lessons finished\n")
+    assert bar.part == 5 / 19
 
 
 @pytest.mark.long
