@@ -11,7 +11,9 @@ from raftviz.core.compare.write_counts import BranchWrites
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.history import Moment
 from raftviz.ui.stage.model.cards.table import logs_table
-from raftviz.ui.stage.model.state import stage_state
+from raftviz.ui.stage.model.frame import StageFrame
+from raftviz.ui.stage.model.state import ReservedRing, placed_in, stage_state
+from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.picture import ClusterPicture
 from tests.core.sim.worlds import played
 from tests.ui.stage.descriptions import summary
@@ -137,6 +139,18 @@ def test_a_click_on_a_name_selects_a_server_of_that_site():
 def test_a_ring_that_is_too_small_for_sites_still_has_all_servers_and_clients():
     ring = picture(placed((2, 2, 1), settings="load=20"), size=(160.0, 130.0))
     assert (len(ring.sites), len(ring.servers), len(ring.clients)) == (0, 5, 3)
+
+
+def test_a_slide_shows_the_sites_in_its_large_text():
+    moment = now(placed((3, 2), "request x=1 from C1"))
+    reserved = ReservedRing((1, 2, 3, 4, 5), ((-1, 1),), (), (), "", has_bystanders=False)
+    frame = StageFrame(placed_in(stage_state(moment), reserved), moment.time_us)
+    ring = cluster_picture(frame, (520.0, 520.0))
+    assert [(sign.area.name, sign.font >= 18) for sign in ring.sites] == [
+        ("Oslo", True),
+        ("Paris", True),
+    ]
+    assert [*covered(ring)] == []
 
 
 def test_cards_say_their_site():
