@@ -69,7 +69,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
         *("home-page", "cluster-size", "export-dialog", "read-from", "take-over", "exam"),
         *("ask-again", "try-a-setting", "copy-diagram", "save-diagram", "enlarge-diagram"),
         *("lesson-start-again", "lesson-tools", "my-lessons", "new-whiteboard"),
-        *("analyze", "answers", "select-machine", "cut-link", "restore-link"),
+        *("analyze", "answers", "select-machine", "cut-link", "restore-link", "sites"),
         *("add-server", "change-members", "finish-apply", "play-from-start", "copy-for-tutor"),
         *("compact", "fill-disk", "fail-write", "duplicate", "hold", "delay", "repeat-later"),
         *("new-demo", "compare-outcomes", "crash-a-site", "move-a-server"),
