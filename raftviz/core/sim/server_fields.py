@@ -10,11 +10,12 @@ from typing import Any
 
 import attrs
 
+from raftviz.core.sim.clients.load import Load
 from raftviz.core.sim.history import Part
 from raftviz.core.sim.links.network import SettingValue
 from raftviz.core.sim.links.sites import Sites
 from raftviz.core.sim.server_settings import setting_words
-from raftviz.core.sim.units import NEVER, in_ms
+from raftviz.core.sim.units import NEVER, in_ms, ms_words
 from raftviz.raft.addresses import Address, Naming
 from raftviz.raft.extensions.leader_tasks import PendingRead
 from raftviz.raft.server import FollowerRead, Persistent, role_name
@@ -94,6 +95,11 @@ def _settings_text(changes: Mapping[str, SettingValue], _: Naming) -> str:
 def _overrides_text(overrides: Mapping[int, Mapping[str, SettingValue]], naming: Naming) -> str:
     parts = (f"{_settings_text(own, naming)} for {naming.name(n)}" for n, own in overrides.items())
     return "; ".join(parts) or "none"
+
+
+def _load_text(load: Load, _: Naming) -> str:
+    rate = f"{load.rate:,} per second" if load else "off"
+    return f"{rate}, deadline {ms_words(load.deadline_us)}"
 
 
 def _sites_text(sites: Sites, naming: Naming) -> str:
@@ -251,6 +257,7 @@ CLIENT_FIELDS = _by_name(
     PartField("last_result", "last response"),
     PartField("session"),
     PartField("waiting"),
+    PartField("load", "notes on the load"),
 )
 """The fields of a client, by name. Fields that influence other fields come first."""
 
@@ -267,6 +274,7 @@ NETWORK_FIELDS = _by_name(
     PartField("options", "changed options"),
     PartField("timing", "changed timers", _settings_text),
     PartField("overrides", "per-server settings", _overrides_text),
+    PartField("load", text=_load_text),
     PartField("reseed", "last “reseed” number"),
     PartField("is_overruled", "a user overruled Raft"),
     PartField("is_whiteboard", "the whiteboard is on"),

@@ -11,6 +11,7 @@ from raftviz.core.scenario.tokens import MAX_DURATION_US, MESSAGE_KINDS, MOST_CL
 from raftviz.core.sim.actions import action as fields
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import Action, Target
+from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.decisions.decision import DECISIONS
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import LONGEST_SETTING_US, SHORTEST_TIMER_US
@@ -67,6 +68,8 @@ STRATEGIES: dict[tuple[object, ...], st.SearchStrategy[object]] = {
     (fields.ApplyDelay,): st.just(0) | timers,
     (fields.ClockSpeed,): st.integers(100, 100_000).map(lambda part: part / 10_000),
     (fields.Interval,): st.just(0) | st.integers(1_000, MAX_DURATION_US),
+    (fields.WriteRate,): st.integers(0, MOST_LOAD),
+    (fields.Deadline,): st.integers(1_000, LONGEST_DEADLINE_US),
     (fields.Probability,): st.integers(0, 10**8).map(lambda part: part / 10**8),
     (fields.SeedNumber, bool): st.tuples(st.integers(1, 10**12), st.booleans()),
     (fields.CommandText,): lines,

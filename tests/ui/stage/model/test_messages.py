@@ -68,3 +68,10 @@ def test_a_field_term_in_a_request_of_a_client_does_not_color_its_token(monkeypa
     monkeypatch.setattr(ClientRequest, "term", 7, raising=False)
 
     assert message_state(state, flight, has_words=True).term == 0
+
+
+def test_under_a_load_no_message_needs_a_planned_course():
+    world = played("cluster 3 load=200\ntimeout S1\nrun 100ms").world
+
+    messages = TrafficTracker().traffic(stage_state(now(world)), has_words=True).messages
+    assert {message.burst for message in messages} == {None}
