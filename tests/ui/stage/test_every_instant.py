@@ -18,9 +18,11 @@ from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, shown_log
+from raftviz.raft.addresses import LOAD_CLIENTS
 from raftviz.raft.server import Candidate, Follower, Leader, PreCandidate
 from raftviz.ui.base.theme.entry_tile import TileLook
 from raftviz.ui.stage.logs.pieces import HeadLook
+from raftviz.ui.stage.model.servers import exclusions_at
 from raftviz.ui.stage.widget import Stage
 from tests.core.sim.move_campaign import random_session
 from tests.core.sim.worlds import played
@@ -103,9 +105,15 @@ def drawn_at(stage, moment, *, playing=False):
     )
 
 
+def message_fact(number, message):
+    """The clients of a load are drawn as one figure."""
+    ends = ("load" if end in LOAD_CLIENTS else end for end in (message.source, message.target))
+    return "message", number, *ends
+
+
 def drawn_facts(drawn):
     for sign in drawn.ring.messages:
-        yield "message", sign.id, sign.trajectory.look.source, sign.trajectory.look.target
+        yield message_fact(sign.id, sign.trajectory.look)
     for sign in drawn.ring.servers:
         face = sign.face
         term = next((int(line.strip("term ")) for line in face.lines if line[-1].isdigit()), None)
@@ -125,7 +133,8 @@ def drawn_facts(drawn):
 def true_facts(moment, unfolded, disc_lines):
     """A disc has one line. If there is room for the word, a learner or a paused server leaves its term to its row."""
     for flight in moment.state.flights.values():
-        yield "message", flight.id, flight.source, flight.target
+        yield message_fact(flight.id, flight)
+    exclusions = exclusions_at(moment, moment.history.cluster.configuration)
     for host in moment.state.hosts.values():
         server, is_crashed, log = host.server, host.status is CRASHED, shown_log(host)
         leads = isinstance(server.role, Leader) and not is_crashed
@@ -135,7 +144,14 @@ def true_facts(moment, unfolded, disc_lines):
         members = log.configuration or moment.history.settings.cluster.configuration
         if role == "follower" and host.id not in (*members.voters, *members.outgoing):
             role = "learner" if host.id in members.members else "not a member"
-        has_word = is_crashed or (role in ("paused", "learner") and disc_lines[host.id] == (role,))
+        if exclusion := exclusions.get(host.id):
+            is_idle = role in ("follower", "not a member")
+            role = exclusion if is_idle else f"{exclusion}, {role}"
+        has_word = (
+            is_crashed
+            or exclusion
+            or (role in ("paused", "learner") and disc_lines[host.id] == (role,))
+        )
         yield "disc", host.id, host.status, leads, campaigns, None if has_word else term
         yield "row", host.id, role, str(term)
         for entry in (entry for entry in log if entry.index in unfolded):

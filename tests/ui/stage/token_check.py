@@ -11,6 +11,7 @@ from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED
 from raftviz.core.sim.links.partition import groups_of
 from raftviz.raft import messages as raft
+from raftviz.raft.extensions.reasons import REFUSE_PRE_VOTE_LEADER
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.ring.link_curves import has_long_labels, tokens_have_words
 from raftviz.ui.stage.ring.picture import ClusterPicture
@@ -109,7 +110,7 @@ def _faults(face, flight, moment, has_words, is_shrunk) -> Iterator[str]:
 def _content_faults(face, flight, request, moment, has_words) -> Iterator[str]:
     message = flight.message
     entries = getattr(message, "entries", ())
-    mark, texts = _expected(message, request, flight.target, moment)
+    mark, texts = _expected(flight, request, moment)
     if has_words:
         if _indexes(face, entries) != [entry.index for entry in entries]:
             yield "tiles"
@@ -174,11 +175,19 @@ def _request_of(flight, moment):
     return created and created.message
 
 
-def _expected(message, request, target, moment) -> tuple[str, set[str] | None]:
+def _is_stale(request, response, moment) -> bool:
+    term = getattr(response.message, "term", 0)
+    # A pre-vote asks for the next term, so an equal term is too low already. But a leader is the first reason.
+    if isinstance(request, raft.PreVoteRequest) and request.term == term:
+        return not moment.branch[response.cause].has(REFUSE_PRE_VOTE_LEADER)
+    return getattr(request, "term", term) < term
+
+
+def _expected(flight, request, moment) -> tuple[str, set[str] | None]:
     """Return the mark, and the texts that are right. The texts of clients have their own check."""
+    message, target = flight.message, flight.target
     term = getattr(message, "term", 0)
-    # A pre-vote asks for the next term, so an equal term is too low already.
-    is_stale = getattr(request, "term", term) < term + isinstance(request, raft.PreVoteRequest)
+    is_stale = _is_stale(request, flight, moment)
 
     def refusal(*words):
         return "no", {f"term {term}"} if is_stale else {*words}
