@@ -118,6 +118,6 @@ def creation(moment: Moment, last: int) -> tuple[acts.Action, ...]:
         home = sites.site_of(server)
         if moment.network.are_apart(home, sites.site_of(leader)):
             home = sites.site_of(leader)
-            starts.append(acts.Place(server, home))
+            starts.append(acts.PlaceServer(server, home))
         sites = sites.with_server_in(server, home)
     return (*starts, acts.Partition(sides)) if sides and new else tuple(starts)

@@ -45,7 +45,7 @@ def place_offers(moment: Moment, server: int) -> Iterator[Offer]:
     for site in sites.names:
         if site != sites.site_of(server):
             names = "place", f"Move to {site}", f"Move {name} to {site}"
-            yield offer_of(moment, names, acts.Place(server, site))
+            yield offer_of(moment, names, acts.PlaceServer(server, site))
 
 
 def site_crashes(moment: Moment) -> Offer:

@@ -233,7 +233,7 @@ class ScenarioParser:
         word = line.peek()
         act = read_act(line)
         names, sites = self._draft.names, line.sites
-        if isinstance(act, acts.SiteAction | acts.Place) and not sites:
+        if isinstance(act, acts.SiteAction | acts.PlaceServer) and not sites:
             raise line.error(sites.unknown_text(act.site), word)
         for target in act.targets:
             if isinstance(target, str) and target not in (*acts.ROLES, "*", *names):

@@ -19,7 +19,7 @@ _TOLERATED = frozenset({
     acts.Crash, acts.Restart, acts.Timeout, acts.Pause, acts.Resume, acts.SendBatch, acts.Compact,
     acts.Request, acts.SetRequests, acts.Wake, acts.Reseed, acts.RedrawTimer,
     acts.Partition, acts.Heal, acts.Cut, acts.Restore,
-    acts.Isolate, acts.CrashSite, acts.RestartSite, acts.IsolateSite, acts.Place,
+    acts.Isolate, acts.CrashSite, acts.RestartSite, acts.IsolateSite, acts.PlaceServer,
     acts.SetLoss, acts.SetDuplication, acts.SetReorder, acts.SetLatency,
     acts.Drop, acts.Duplicate, acts.Delay, acts.Deliver, acts.Hold, acts.Release,
 })  # fmt: skip

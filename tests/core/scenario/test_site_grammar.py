@@ -23,7 +23,7 @@ def test_a_name_works_in_actions_and_is_written_as_it_was_read(name: str) -> Non
     site = name.strip('"')
     assert [it.statement.act for it in scenario.statements] == [  # type: ignore[union-attr]
         acts.CrashSite(site),
-        acts.Place(1, site),
+        acts.PlaceServer(1, site),
     ]
     written = "\n".join(cluster_lines(scenario.settings, is_saved=False))
     assert parse_scenario(HEAD + written).settings == scenario.settings

@@ -141,7 +141,7 @@ def _random_action(kind: type, world: World, random: Random) -> acts.Action | No
         choices = [*map(kind, world.network.sites.names)]
     elif kind is acts.SetLoad:
         choices = [kind(0 if world.network.load else 5)]
-    elif kind is acts.Place:
+    elif kind is acts.PlaceServer:
         choices = [kind(max(world.hosts), site) for site in world.network.sites.names]
     elif issubclass(kind, acts.ExchangeMove):
         moves = possible_moves(world, world.settings.options.machine)

@@ -77,7 +77,7 @@ def _begins_parting(record: Record, link: Link) -> bool:
 def _replaces_partition(record: Record) -> bool:
     """Return whether an event ends the previous partition. An isolation or a move only adds to it."""
     old, new = _networks(record)
-    adds = isinstance(action_of(record), acts.Isolate | acts.IsolateSite | acts.Place)
+    adds = isinstance(action_of(record), acts.Isolate | acts.IsolateSite | acts.PlaceServer)
     return old.groups != new.groups and not adds
 
 
@@ -169,7 +169,7 @@ _NOUNS: dict[type, str] = {
     acts.Partition: "partition",
     acts.Isolate: "partition",
     acts.IsolateSite: "isolation",
-    acts.Place: "“Move” action",
+    acts.PlaceServer: "“Move” action",
     acts.Cut: "“Cut” action",
     acts.Drop: "“Drop” action",
     acts.Hold: "“Hold” action",

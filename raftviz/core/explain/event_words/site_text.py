@@ -19,7 +19,7 @@ def site_sentence(branch: Branch, number: int, naming: Naming) -> Phrase | None:
         return say("{site} is cut off from the other sites.", site=act.site)
     if not record.is_part or record.cause < 0:
         return None
-    if isinstance(act, acts.Place):
+    if isinstance(act, acts.PlaceServer):
         server = naming.mention(branch[record.cause].part)
         return say("{server} started in {site} with an empty disk.", server=server, site=act.site)
     whole = _action_in(branch[record.cause])

@@ -20,7 +20,7 @@ _SETTINGS = (
 _TOOLS: dict[str, tuple[type[acts.Action], ...]] = {
     "crash-leader": (),
     "crash-a-site": (acts.CrashSite,),
-    "move-a-server": (acts.Place,),
+    "move-a-server": (acts.PlaceServer,),
     "partition": (acts.Partition, acts.SplitAction),
     "heal": (acts.Heal,),
     "type-request": (acts.Request,),

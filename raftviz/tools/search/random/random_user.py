@@ -249,7 +249,7 @@ _UNUSUAL_KINDS: Kinds = (
     *(acts.Backup, acts.Wipe, acts.RestoreBackup, acts.SetLearners, acts.Decide),
     *(acts.Whiteboard, acts.Appoint, acts.ExchangeMove, acts.CreateServer),
     acts.SetLoad,
-    *(acts.Isolate, acts.SiteAction, acts.Place),
+    *(acts.Isolate, acts.SiteAction, acts.PlaceServer),
 )
 
 KINDS: Kinds = (

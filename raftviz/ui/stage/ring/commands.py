@@ -148,7 +148,7 @@ COMMANDS: tuple[WindowCommand, ...] = (
         hint=_NEEDS_SITES, short="Crash a site",
     ),
     action_command(
-        acts.Place, ("move-a-server", "Move a server to another site…", "Cluster"), "",
+        acts.PlaceServer, ("move-a-server", "Move a server to another site…", "Cluster"), "",
         "Choose a server and its new site. It keeps running, with everything it has stored.",
         hint=_NEEDS_SITES, short="Move a server",
     ),
