@@ -47,7 +47,9 @@ class SitesView(View):
             text_label(tone="strong"),
         )
         self.edit = option_button("Edit sites…", partial(self._set_editing, is_editing=True))
-        self.outcomes = option_button("Outcomes", partial(context.show_panel, PanelId.OUTCOMES))
+        self.outcomes = option_button(
+            "Outcomes", partial(context.show_in_panel, PanelId.OUTCOMES, None)
+        )
         self.outcomes.setToolTip(
             "Repeat a failure in many runs, and compare timeouts or other settings."
         )

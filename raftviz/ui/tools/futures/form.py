@@ -181,6 +181,13 @@ class OutcomesForm(QObject):
         if self.duration.currentData() == _UNTIL_LEADER:
             self.duration.setCurrentIndex(0)
 
+    def drop_special_question(self) -> None:
+        """Ask about stalls in the user's run again. A chosen setting stays."""
+        if self.is_about_moment or isinstance(self.choice, Graph):
+            self.has_choice = False
+            self.choose(ONLY_LUCK.title)
+            self.set_about_moment(is_about_moment=False)
+
     def show_automatic(self, duration_us: int) -> None:
         """Say which watched time raftviz has chosen."""
         self.duration.setItemText(0, f"for {seconds_words(duration_us)} (auto)")

@@ -73,7 +73,7 @@ class Origin:
 
 def latest_action(moment: Moment) -> int:
     """Return the number of the event with the latest action before a moment, or -1."""
-    return max(moment.branch.act_numbers(0, moment.count), default=-1)
+    return next(iter(moment.branch.act_numbers(0, moment.count)), -1)
 
 
 def obstacle_in(session: Session) -> str:

@@ -130,8 +130,13 @@ class OutcomesView(JobPanel):
         was_open, self._is_open = self._is_open, seen
         if was_open and not seen and self.job.runs:
             self._forget()
-        is_due = self.inquiry is None or self._outdated
-        if seen and not was_open and is_due and not self._context.arrangement.situation.has_text:
+        if seen and not was_open and not self._context.arrangement.situation.has_text:
+            self.look_at(None)
+
+    def look_at(self, thing: object) -> None:  # noqa: ARG002 - there's only one thing to show
+        """Measure the user's run, unless the table already does."""
+        if self.inquiry is None or self._outdated:
+            self.form.drop_special_question()
             self.begin()
 
     def show_session(self, session: Session) -> None:
@@ -358,9 +363,12 @@ class OutcomesView(JobPanel):
         form.set_about_moment(is_about_moment=True)
         asked = form.question_about_moment
         enough_us = max(asked.duration_us, 2 * (won.time_us - before.time_us))
-        asked = attrs.evolve(asked, duration_us=enough_us, fresh_timers=True, condition="")
-        form.show_question(asked)
-        self._start(partial(Inquiry, [Origin(session, before)], asked, won.part))
+        form.show_question(
+            attrs.evolve(asked, duration_us=enough_us, fresh_timers=True, condition="")
+        )
+        self._start(
+            partial(Inquiry, [Origin(session, before)], form.question_about_moment, won.part)
+        )
 
     def compare_sides(self) -> None:
         """Continue both branches that the window shows side by side."""
@@ -382,6 +390,8 @@ class OutcomesView(JobPanel):
     def _ask_again(self) -> None:
         """Ask the changed question. One about a moment keeps it, unless the user has gone elsewhere."""
         inquiry = self.inquiry
+        if self.button.hasFocus() and self.button.underMouse():
+            return  # The click that ended the typing comes next, and would cancel what starts here.
         if inquiry and inquiry.is_about_moment and self.form.is_about_moment and not self._outdated:
             self._ask(list(inquiry.origins), previous=inquiry)
         else:
@@ -412,6 +422,8 @@ class OutcomesView(JobPanel):
             return Inquiry((), FuturesQuestion(runs), graph=choice)
         question = outcomes_question(origin.moment, choice.key, form.values.text(), runs=runs)
         form.show_automatic(question.duration_us)
+        if not form.values.text().strip():
+            form.values.setText(question.values)
         duration_us = form.duration_us or question.duration_us
         return Inquiry(
             [origin],

@@ -156,6 +156,26 @@ def test_an_action_outdates_the_table_but_playing_on_does_not(shared_window):
     assert not view.told.isVisible()
 
 
+def test_a_click_on_simulate_after_typing_starts_the_runs(shared_window):
+    _, view = opened(shared_window)
+    view.cancel()
+    view.form.values.setFocus()
+    view.form.values.selectAll()
+    QTest.keyClicks(view.form.values, "200")
+    view.button.setAttribute(Qt.WidgetAttribute.WA_UnderMouse)
+    view.button.setFocus()
+    view.button.click()
+    assert view.job.runs
+    assert view.inquiry.question.values == "200"
+
+
+def test_the_button_of_sites_updates_an_outdated_table(shared_window):
+    person, view = opened(shared_window, SITES)
+    person.window.controller.actions.dispatch(Crash(3))
+    person.window.context.open_panel("sites").outcomes.click()
+    assert "crash S3" in view.origin.text()
+
+
 def test_cancel_keeps_the_finished_runs(shared_window):
     _, view = opened(shared_window)
     while not view.inquiry.finished:
