@@ -126,11 +126,14 @@ def _continuing(start: Moment, question: FuturesQuestion, value: Variation) -> R
     changes = _changes(present, value.settings) or []
     if leader and value.settings.heartbeat_us != present.heartbeat_us:
         changes.append(acts.Timeout(leader))  # its running timer still has the old interval
+    if not leader and value.settings.election_timeout_us != present.election_timeout_us:
+        # No heartbeat will restart the timers that have the old timeout.
+        changes += (acts.RedrawTimer(host.id) for host in start.state.hosts.values() if host.is_up)
     plan = RowPlan(value.label, value.settings, changes=tuple((0, act) for act in changes))
     if question.failure is None:
         return plan
     # Without a leader, the failure interrupts an election, and a lead-in would let that finish.
-    lead_in_us = _lead_in_us(value.settings, 0) if leader else (0, 0)
+    lead_in_us = _lead_in_us(value.settings, 0, is_loaded=bool(present.load)) if leader else (0, 0)
     return attrs.evolve(plan, lead_in_us=lead_in_us, steps=question.failure.steps, leader=leader)
 
 
@@ -163,7 +166,7 @@ def _starting_anew(start: Moment, question: FuturesQuestion, value: Variation) -
             (elected_us, acts.SetElectionTimeout(settings.election_timeout_us)),
             (elected_us, acts.SetLoad(settings.load, settings.deadline_us)),
         ),
-        lead_in_us=_lead_in_us(settings, elected_us),
+        lead_in_us=_lead_in_us(settings, elected_us, is_loaded=False),
         steps=moved,
         leader=leader,
     )
@@ -179,12 +182,12 @@ def _round_trip_us(settings: Settings) -> int:
     return 2 * settings.network.longest_latency_us + 2 * settings.disk_us[1]
 
 
-def _lead_in_us(settings: Settings, ready_us: int) -> tuple[int, int]:
-    """Give the new settings time to reach all servers, and the first writes time to succeed."""
+def _lead_in_us(settings: Settings, ready_us: int, *, is_loaded: bool) -> tuple[int, int]:
+    """Let a heartbeat restart all timers, and let the clients of a new load find the leader."""
     write_us = US_PER_S // settings.load if settings.load else 0
-    shortest_us = (
-        ready_us + 3 * _round_trip_us(settings) + write_us * len(settings.sites.load_sites)
-    )
+    search_us = 2 * _round_trip_us(settings) + write_us * max(1, len(settings.sites.load_sites))
+    settled_us = max(settings.heartbeat_us, 0 if is_loaded else search_us)
+    shortest_us = ready_us + settled_us + _round_trip_us(settings)
     return shortest_us, shortest_us + max(settings.heartbeat_us, write_us)
 
 

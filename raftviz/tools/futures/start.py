@@ -4,7 +4,7 @@ A future shares the records of the past, and the checks know all facts about the
 branch that a user opens at this moment with the same action, and its cost hardly depends on the past.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -143,9 +143,13 @@ class _WatchedFuture:
         world, writes = self._world, self._writes
         for time_us, act in schedule.failure:
             if time_us > world.time_us:
-                yield from self._running(time_us, may_end=False)
+                yield from self._running(time_us)
             self._perform(act)
-        yield from self._running(schedule.end_us, may_end=writes is None)
+        if writes is None:
+            wants_leader = self._start.question.until_leader
+            yield from self._stepping(schedule.end_us, wants_leader=wants_leader)
+        else:
+            yield from self._running(schedule.end_us)
         outcome = self._outcome(number)
         if writes is not None:
             # The last writes get their whole deadline, or a cluster that's down would look better.
@@ -153,7 +157,7 @@ class _WatchedFuture:
                 self._perform(act)
             last_us = schedule.end_us + world.network.load.deadline_us
             while writes.is_waiting and world.time_us < last_us:
-                yield from self._running(world.time_us + _LAST_WRITES_US, may_end=False)
+                yield from self._running(world.time_us + _LAST_WRITES_US)
             outcome = writes.added_to(outcome, schedule.end_us, self._start.question.duration_us)
         is_undecided = self._checker.has_given_up(world.branch)
         yield replace(
@@ -168,36 +172,51 @@ class _WatchedFuture:
     def _perform(self, act: Action) -> None:
         perform(self._world, act)
         self._acted = len(self._world.branch)
-        self._observe()
+        self._observe_new()
         if self._writes is not None:
             self._writes.note_network()
 
-    def _running(self, until_us: int, *, may_end: bool) -> Iterator[None]:
-        """Simulate up to a time. If the future ``may_end``, stop as soon as its outcome is certain."""
-        start, world, observer = self._start, self._world, self._observer
-        wants_leader, silence_us = may_end and start.question.until_leader, start.silence_us
-        is_watched = wants_leader or start.condition is not None or silence_us is not None
-        is_over = False
-        while not (is_over or (wants_leader and observer.new_leader)):
-            first_leader = observer.new_leader
-            is_over = world.run_events(until_us, 1 if is_watched else _UNWATCHED)
-            self._observe()
-            events = self._read - self._acted
-            if is_over:
+    def _running(self, until_us: int) -> Iterator[None]:
+        """Simulate up to a time, in large groups of events unless the condition has to see each one."""
+        if self._start.condition is not None:
+            yield from self._stepping(until_us, wants_leader=False)
+            return
+        while not self._world.run_events(until_us, _UNWATCHED):
+            self._observe_new()
+            yield None
+        self._world.time_us = until_us
+        self._observe_new()
+
+    def _stepping(self, until_us: int, *, wants_leader: bool) -> Iterator[None]:
+        """Simulate single events up to a time, but stop as soon as the outcome is certain."""
+        world, observer, silence_us = self._world, self._observer, self._start.silence_us
+        events = 0
+        while not (wants_leader and observer.new_leader):
+            record = world.step() if world.next_us() <= until_us else None
+            if record is None:
                 world.time_us = until_us
-            elif not is_watched or events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
-                _check_length(self._read - self._first)
+                return
+            first_leader = observer.new_leader
+            self._observe((record,))
+            events += 1
+            if events % _AT_A_TIME == 0 or observer.new_leader != first_leader:
+                _check_length(len(world.branch) - self._first)
                 if silence_us is not None and is_settled(world, silence_us):
                     return
                 yield None
 
-    def _observe(self) -> None:
-        records: list[Record] = list(self._world.branch.records(self._read))
+    def _observe_new(self) -> None:
+        branch = self._world.branch
+        _check_length(len(branch) - self._first)
+        self._observe(list(branch.records(self._read)))
+
+    def _observe(self, records: Sequence[Record]) -> None:
         self._read += len(records)
         self._observer.read(records)
         if self._writes is not None:
             self._writes.read(records)
-        self._has_held = self._has_held or self._start.holds(self._world)
+        if self._start.condition is not None and not self._has_held:
+            self._has_held = self._start.holds(self._world)
 
     def _outcome(self, number: int) -> Outcome:
         start, world, observer = self._start, self._world, self._observer

@@ -79,6 +79,13 @@ def test_the_stall_follows_the_election_timeout():
     assert short.worst_stall.exact < 550_000 < long.outcomes[0].stall.length_us.number
 
 
+@pytest.mark.parametrize("lead", ["timeout S1\nrun 115ms\n", ""], ids=["leader", "no leader"])
+def test_no_timer_keeps_the_old_timeout(lead):
+    text = f"cluster 3 latency=1ms disk=0ms\n{lead}crash S1"
+    row = row_of(text, "election_timeout", "1s", runs=8, duration_us=500_000)
+    assert {run.leader for run in row.outcomes} == {None}
+
+
 def test_only_the_crash_of_the_site_with_the_leader_needs_an_election():
     rows = outcomes_of(f"{SITES}crash Oslo", "leader", "Oslo, Rome").finish()
     assert [row.outcomes[0].leader is not None for row in rows] == [True, False]
