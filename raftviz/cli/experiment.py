@@ -19,7 +19,7 @@ from raftviz.system.measured import Measured
 from raftviz.tools.futures import paper, paper_trial
 from raftviz.tools.futures.computation import PaperRuns
 from raftviz.tools.futures.question import FuturesError
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 
 if TYPE_CHECKING:
     from raftviz.tools.experiments.sliders import Slider
@@ -116,7 +116,7 @@ def failover_command(
     exit_if_stopped(runs, "election")
 
 
-def _lines(results: Mapping[paper_trial.TimeoutRange, Row]) -> Iterator[str]:
+def _lines(results: Mapping[paper_trial.TimeoutRange, OutcomeRow]) -> Iterator[str]:
     """Yield the lines of the results as a table, with one row for each range of election timeouts."""
     yield "Time without a leader after the leader crashes:"
     yield ""
@@ -132,7 +132,7 @@ def _lines(results: Mapping[paper_trial.TimeoutRange, Row]) -> Iterator[str]:
     yield click.wrap_text(paper.PARAMETERS, LINE)
 
 
-def _as_json(results: Mapping[paper_trial.TimeoutRange, Row], seed: int) -> dict[str, Any]:
+def _as_json(results: Mapping[paper_trial.TimeoutRange, OutcomeRow], seed: int) -> dict[str, Any]:
     """Return the results as values for a JSON file. A time that the limit hides is null."""
     return {
         "seed": seed,

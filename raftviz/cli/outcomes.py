@@ -24,7 +24,8 @@ from raftviz.tools.futures.computation import RowRuns
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
 from raftviz.tools.futures.report import omitted_sentence
 from raftviz.tools.futures.request import OUTCOME_RUNS, futures_of, moment_at, outcomes_question
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
+from raftviz.tools.futures.writes import RECOVERY
 
 LINE = 100
 """The maximum number of characters in a line of the notes around a table."""
@@ -116,7 +117,7 @@ def outcomes_command(
     exit_if_stopped(futures, "run")
 
 
-def finish(runs: RowRuns, noun: str, *, is_quiet: bool) -> tuple[Row, ...]:
+def finish(runs: RowRuns, noun: str, *, is_quiet: bool) -> tuple[OutcomeRow, ...]:
     """Simulate with a progress bar, and return the rows. After Ctrl+C, return them as they are."""
     bar = progress_bar(total=runs.total, unit=f" {noun}s", disable=is_quiet or None, leave=False)
     try:
@@ -141,7 +142,7 @@ def table_lines(rows: Sequence[Sequence[str]]) -> Iterator[str]:
         yield "  ".join((row[0].ljust(widths[0]), *cells[1:-1], row[-1])).rstrip()
 
 
-def _lines(question: FuturesQuestion, rows: Sequence[Row]) -> Iterator[str]:
+def _lines(question: FuturesQuestion, rows: Sequence[OutcomeRow]) -> Iterator[str]:
     failure = question.failure
     subject = f"repeats this failure: {failure.words}" if failure else "continues without a failure"
     yield _wrapped(
@@ -159,10 +160,10 @@ def _lines(question: FuturesQuestion, rows: Sequence[Row]) -> Iterator[str]:
         for note in table.notes_of(row):
             labels.setdefault(note, []).append(row.label)
     yield from (_wrapped(f"{listed(some)}: {note}") for note, some in labels.items())
-    yield _wrapped(f"{table.RECOVERY} {table.STALL}")
+    yield _wrapped(f"{RECOVERY} {table.STALL}")
 
 
-def _condition_cell(row: Row) -> str:
+def _condition_cell(row: OutcomeRow) -> str:
     group = row.summary and row.summary.condition
     return group.share.words if group and row.outcomes else table.NOTHING
 

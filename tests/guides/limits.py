@@ -30,6 +30,10 @@ LIMITS = {
         "longest round trip between two sites": ("core.sim.links.sites.LONGEST_ROUND_TRIP_US", "s"),
         "highest load, in writes per second": ("core.sim.clients.load.MOST_LOAD", ""),
         "longest deadline": ("core.sim.clients.load.LONGEST_DEADLINE_US", "s"),
+        "maximum number of values in a table of outcomes": (
+            "tools.futures.variation.MAX_VALUES",
+            "",
+        ),
         "maximum number of events in all branches": ("core.scenario.runner.MAX_EVENTS", ""),
         "cluster size above which that event limit is halved": (
             "core.scenario.runner.LARGE_CLUSTER",

@@ -1,1 +1,1 @@
-"""Experiments that simulate many runs, for example to measure how fast a new leader is elected."""
+"""Experiments that run one story with several values of a setting."""

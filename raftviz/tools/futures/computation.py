@@ -19,7 +19,7 @@ from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.paper import PaperQuestion
 from raftviz.tools.futures.plan import start_of
 from raftviz.tools.futures.question import FuturesError, FuturesQuestion
-from raftviz.tools.futures.rows import Row, RowCollector, RowStart
+from raftviz.tools.futures.rows import OutcomeRow, RowCollector, RowStart
 from raftviz.tools.futures.start import starts_of
 from raftviz.tools.futures.summary import Summary
 
@@ -76,7 +76,7 @@ class RowRuns:
         self._began_s = time.monotonic()
 
     @property
-    def rows(self) -> tuple[Row, ...]:
+    def rows(self) -> tuple[OutcomeRow, ...]:
         """The rows, with the runs that have finished so far."""
         return tuple(collector.row() for collector in self._collectors)
 
@@ -99,7 +99,7 @@ class RowRuns:
         """Use these workers instead of new processes, and close the pool at the end. Call this first."""
         self._pool, self._needs_pool = pool, self._pack is not None
 
-    def poll(self, slice_s: float = SLICE_S) -> tuple[Row, ...] | None:
+    def poll(self, slice_s: float = SLICE_S) -> tuple[OutcomeRow, ...] | None:
         """Return the rows if more futures have finished, otherwise None. Raises FuturesError.
 
         Until the workers have their first results, this method simulates for ``slice_s`` seconds itself.
@@ -116,7 +116,7 @@ class RowRuns:
             self.stop()
         return self.rows if self.finished > before else None
 
-    def finish(self, report: Callable[[int], object] = lambda _: None) -> tuple[Row, ...]:
+    def finish(self, report: Callable[[int], object] = lambda _: None) -> tuple[OutcomeRow, ...]:
         """Simulate all futures together with the workers, and return the rows. Raises FuturesError.
 
         ``report`` regularly receives the number of finished futures.

@@ -25,7 +25,7 @@ def is_like_new(start: Moment) -> bool:
     return are_members_usual and is_plain
 
 
-class Counterparts:
+class ServerPairing:
     """Pairs the servers of an ``old`` cluster with those of a ``new`` one, in the order in which they're asked for."""
 
     def __init__(self, old: Settings, new: Settings) -> None:

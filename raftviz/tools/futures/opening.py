@@ -14,7 +14,7 @@ from raftviz.tools.futures import paper_trial
 from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.plan import start_of
 from raftviz.tools.futures.question import FuturesQuestion
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 from raftviz.tools.futures.start import FutureStart, starts_of
 
 STALL_BEGINS, STALL_ENDS, STILL_STALLED = "The stall begins", "The stall ends", "Still stalled"
@@ -59,7 +59,7 @@ def stall_marks(outcome: Outcome) -> dict[str, int]:
     return {STALL_BEGINS: stall.start_us, end: stall.end_us}
 
 
-def run_text(row: Row, number: int) -> str:
+def run_text(row: OutcomeRow, number: int) -> str:
     """Return a run of a row that ``is_separate`` as a ``.raft`` file, which opens where the stall begins."""
     if isinstance(row.start, paper_trial.PaperStart):
         return paper_trial.session_text(row.start.trial(number))

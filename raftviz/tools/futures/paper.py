@@ -4,21 +4,17 @@ The experiment repeats Figure 16 of the Raft paper (§9.3): many trials for each
 has its own seed, so the results do not depend on the computer or on the number of processes.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 
 import attrs
 
 from raftviz.system.measured import Measured, mean, percentile
-from raftviz.system.platforms.installation import usable_cpus
-from raftviz.system.worker_pools import ProcessPool, TaskDispatcher, WorkerPool, WorkerPoolError
 from raftviz.tools.futures.outcome import Outcome
 from raftviz.tools.futures.paper_trial import (
     DISK_US,
     LATENCY_US,
-    FailoverTrial,
     PaperStart,
     TimeoutRange,
-    run_trial,
 )
 
 STATISTICS = ("median", "mean", "longest")
@@ -33,9 +29,6 @@ MOST_TRIALS = 10_000
 Each experiment reserves this number of seeds. So experiments with different seeds never run the
 same trial.
 """
-
-_BATCH = 10
-"""The number of trials that a worker process runs at once. This takes about 40 ms."""
 
 _WITHOUT_RANDOMNESS = 10
 """If all servers have the same election timeout, the number of trials is divided by this number.
@@ -146,61 +139,6 @@ def _notes(timeouts: TimeoutRange) -> tuple[str, ...]:
     return (f"In the paper: {published_text(timeouts)}.",) if timeouts in PUBLISHED else ()
 
 
-class Elections:
-    """The trials for one range of election timeouts, sorted by the time without a leader."""
-
-    def __init__(self, timeouts: TimeoutRange, trials: Iterable[FailoverTrial] = ()) -> None:
-        self.timeouts = timeouts
-        self.trials: list[FailoverTrial] = []
-        self.add(trials)
-
-    def add(self, trials: Iterable[FailoverTrial]) -> None:
-        """Add trials, and sort all trials by the time without a leader."""
-        self.trials = sorted([*self.trials, *trials], key=_order)
-
-    @property
-    def median(self) -> FailoverTrial | None:
-        """The trial with the median downtime.
-
-        With an even number of trials, two trials are in the middle. This is the one with the
-        shorter downtime.
-        """
-        return self.trials[(len(self.trials) - 1) // 2] if self.trials else None
-
-    @property
-    def longest(self) -> FailoverTrial | None:
-        """The trial with the longest downtime."""
-        return self.trials[-1] if self.trials else None
-
-    def statistics(self) -> dict[str, Measured]:
-        """Return the median, the mean and the longest downtime in µs. Without trials, return nothing."""
-        times = [trial.downtime for trial in self.trials]
-        if not times:
-            return {}
-        return {
-            "median": percentile(times, 50),
-            "mean": mean(times),
-            "longest": percentile(times, 100),
-        }
-
-
-def _order(trial: FailoverTrial) -> tuple[Measured, int]:
-    return trial.downtime, trial.seed
-
-
-@attrs.frozen
-class TrialBatch:
-    """The trials that a worker process runs in one task. Each trial has its own seed."""
-
-    timeouts: TimeoutRange
-    seeds: range
-
-
-def run_batch(batch: TrialBatch) -> list[FailoverTrial]:
-    """Run the trials of a batch in a worker process."""
-    return [run_trial(batch.timeouts, seed) for seed in batch.seeds]
-
-
 def trials_of(timeouts: TimeoutRange, trials: int) -> int:
     """Return the number of trials for a range of election timeouts.
 
@@ -208,72 +146,3 @@ def trials_of(timeouts: TimeoutRange, trials: int) -> int:
     ``trials``.
     """
     return trials if timeouts.is_random else -(-trials // _WITHOUT_RANDOMNESS)
-
-
-def batches_of(ranges: Sequence[TimeoutRange], trials: int, seed: int) -> Iterator[TrialBatch]:
-    """Yield the trials of an experiment in batches.
-
-    The ranges of election timeouts alternate, so that the first results for each range appear
-    early.
-    """
-    first = seed * MOST_TRIALS
-    for start in range(0, trials, _BATCH):
-        for timeouts in ranges:
-            count, size = trials_of(timeouts, trials), _BATCH
-            begin = start
-            if not timeouts.is_random:
-                begin, size = start // _WITHOUT_RANDOMNESS, 1
-            if begin < count:
-                yield TrialBatch(timeouts, range(first + begin, first + min(begin + size, count)))
-
-
-def measure(
-    ranges: Sequence[TimeoutRange],
-    pool: WorkerPool,
-    *,
-    trials: int = TRIALS,
-    seed: int = 1,
-    wait_s: float = 0.2,
-) -> Iterator[list[FailoverTrial] | None]:
-    """Run the experiment and yield finished trials.
-
-    If no trial finishes within ``wait_s`` seconds, yield None, so that the caller can stop the experiment.
-    Raises WorkerPoolError if the worker processes stop unexpectedly.
-    """
-    batches = batches_of(ranges, trials, seed)
-    return TaskDispatcher(pool, run_batch, batches, wait_s).results()
-
-
-class Measurement:
-    """Runs the experiment on all processor cores while the caller does other work.
-
-    ``request`` contains the ranges of election timeouts and the number of trials for each range.
-    """
-
-    def __init__(
-        self, request: tuple[Sequence[TimeoutRange], int], pool: WorkerPool | None = None
-    ) -> None:
-        ranges, trials = request
-        self._pool = pool or ProcessPool(usable_cpus())
-        self._work = measure(ranges, self._pool, trials=trials, wait_s=0)
-        self._error = ""
-
-    def poll(self) -> list[FailoverTrial] | str | None:
-        """Return the trials that have finished since the last call, or None if there are none.
-
-        After the last trial, return an error message, or an empty text if no error occurred.
-        """
-        finished: list[FailoverTrial] = []
-        try:
-            while (done := next(self._work)) is not None:
-                finished += done
-        except StopIteration:
-            return finished or self._error
-        except WorkerPoolError as error:
-            self._error = str(error)
-        return finished or self._error or None
-
-    def stop(self) -> None:
-        """Stop the experiment. Running simulations end within a fraction of a second."""
-        # If the caller waited for the processes to end, the window could not respond to the user.
-        self._pool.executor.shutdown(wait=False, cancel_futures=True)

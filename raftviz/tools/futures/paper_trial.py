@@ -22,7 +22,7 @@ from raftviz.core.sim.events import Delivered, TimedOut
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.keyed_random import KeyedRandom, Purpose
 from raftviz.core.sim.settings import Settings
-from raftviz.core.sim.units import US_PER_S, duration_words, instant_text, ms, ms_words
+from raftviz.core.sim.units import US_PER_S, instant_text, ms, ms_words
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.addresses import name
 from raftviz.raft.log import Command, Entry, Log
@@ -111,11 +111,6 @@ class FailoverTrial:
         if self.downtime_us is None:
             return Measured.of(LIMIT_US, is_cut_off=True)
         return Measured(self.downtime_us)
-
-    @property
-    def downtime_text(self) -> str:
-        """The downtime as a text, such as “287 ms” or “more than 10,000 ms”."""
-        return self.downtime.words(duration_words)
 
 
 @attrs.frozen

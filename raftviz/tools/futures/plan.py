@@ -16,7 +16,7 @@ from raftviz.core.sim.server_settings import timing_warning
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, ms_words
 from raftviz.tools.futures.failure import FailureStep
-from raftviz.tools.futures.new_cluster import Counterparts, NoCounterpartError, is_like_new
+from raftviz.tools.futures.new_cluster import NoCounterpartError, ServerPairing, is_like_new
 from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.variation import TIMEOUT, Variation, present_settings, variations
 
@@ -59,7 +59,7 @@ class RowPlan:
 
 
 @attrs.frozen
-class Schedule:
+class RunSchedule:
     """The actions of one run. It's watched from ``failure_us`` to ``end_us``, when its load stops."""
 
     lead_in: TimedActions
@@ -145,10 +145,10 @@ def _starting_anew(start: Moment, question: FuturesQuestion, value: Variation) -
     if question.followed:
         return attrs.evolve(plan, obstacle=NO_ENTRY)
     steps = question.failure.steps if question.failure else ()
-    counterparts = Counterparts(present_settings(start), settings)
+    pairing = ServerPairing(present_settings(start), settings)
     try:
-        leader = counterparts.server(old_leader) if old_leader else 1
-        moved = tuple(attrs.evolve(step, act=counterparts.action(step.act)) for step in steps)
+        leader = pairing.server(old_leader) if old_leader else 1
+        moved = tuple(attrs.evolve(step, act=pairing.action(step.act)) for step in steps)
     except NoCounterpartError as error:
         return attrs.evolve(plan, obstacle=str(error))
     if value.leaders and leader not in value.leaders:

@@ -19,7 +19,7 @@ RowStart = FutureStart | PaperStart
 
 
 @attrs.frozen
-class Row:
+class OutcomeRow:
     """The runs with one value that have finished so far, in the order of their numbers.
 
     ``summary`` groups them by who won, an entry's fate, the condition and the violations. The rows of the
@@ -106,7 +106,7 @@ class RowCollector:
         self._start = start
         self._groups = OutcomeCollector(start) if isinstance(start, FutureStart) else None
         self.outcomes: dict[int, Outcome] = {}
-        self._row: Row | None = None
+        self._row: OutcomeRow | None = None
 
     def add(self, outcome: Outcome) -> None:
         """Count a run, unless it's already counted."""
@@ -114,9 +114,10 @@ class RowCollector:
         if self._groups is not None:
             self._groups.add(outcome)
 
-    def row(self) -> Row:
+    def row(self) -> OutcomeRow:
         """Return the row with all outcomes so far."""
         if self._row is None:
             outcomes = tuple([self.outcomes[number] for number in sorted(self.outcomes)])
-            self._row = Row(self._start, outcomes, self._groups and self._groups.summary())
+            summary = self._groups.summary() if self._groups else None
+            self._row = OutcomeRow(self._start, outcomes, summary)
         return self._row

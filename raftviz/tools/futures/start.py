@@ -21,7 +21,7 @@ from raftviz.system.input_errors import ScriptError
 from raftviz.tools.futures.fate import entries_at, fate_of
 from raftviz.tools.futures.observer import FutureObserver
 from raftviz.tools.futures.outcome import Outcome
-from raftviz.tools.futures.plan import RowPlan, Schedule, plans_of
+from raftviz.tools.futures.plan import RowPlan, RunSchedule, plans_of
 from raftviz.tools.futures.question import (
     MAX_EVENTS,
     MAX_RUNS,
@@ -92,7 +92,7 @@ class FutureStart:
         """Return whether the question has a condition that is true now."""
         return self.condition is not None and self.condition.holds(world)
 
-    def schedule(self, number: int) -> Schedule:
+    def schedule(self, number: int) -> RunSchedule:
         """Return when what happens in the future with this number."""
         question, plan, now_us = self.question, self.plan, self.moment.time_us
         failure_us = now_us + plan.lead_in_of(question.action_of(number).number)
@@ -103,7 +103,7 @@ class FutureStart:
         failure = tuple((failure_us + step.after_us, step.act) for step in plan.steps)
         end_us = (failure[-1][0] if failure else failure_us) + question.duration_us
         ending = ((end_us, SetLoad(0)),) if question.load else ()
-        return Schedule(lead_in, failure_us, failure, end_us, ending)
+        return RunSchedule(lead_in, failure_us, failure, end_us, ending)
 
     def outcome(self, number: int) -> Outcome:
         """Simulate the future with this number. Raises FuturesError if it has too many events."""
@@ -139,7 +139,7 @@ class _WatchedFuture:
         self._has_held = start.is_condition_true
         self._first = self._read = self._acted = len(world.branch)
 
-    def simulating(self, number: int, schedule: Schedule) -> Iterator[Outcome | None]:
+    def simulating(self, number: int, schedule: RunSchedule) -> Iterator[Outcome | None]:
         world, writes = self._world, self._writes
         for time_us, act in schedule.failure:
             if time_us > world.time_us:

@@ -14,7 +14,7 @@ from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
 from raftviz.system.word_lists import listed
 from raftviz.tools.futures.question import FuturesQuestion
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.writes import RECOVERY
 
@@ -29,10 +29,10 @@ class OutcomeColumn:
 
     title: str
     meaning: str
-    cell: Callable[[Row], str]
+    cell: Callable[[OutcomeRow], str]
 
 
-def _stall_words(row: Row, stall: Measured | None) -> str:
+def _stall_words(row: OutcomeRow, stall: Measured | None) -> str:
     if stall is None:
         return NO_RECOVERY if row.recovered.total else NOTHING
     return stall.words(duration_words)
@@ -94,24 +94,24 @@ PAPER_COLUMNS = (
 )
 
 
-def columns_of(rows: Sequence[Row]) -> tuple[OutcomeColumn, ...]:
+def columns_of(rows: Sequence[OutcomeRow]) -> tuple[OutcomeColumn, ...]:
     """Return the columns after the label. The paper's experiment has no writes."""
     return RUN_COLUMNS + WRITE_COLUMNS if any(row.summary for row in rows) else PAPER_COLUMNS
 
 
-def cells(rows: Sequence[Row], heading: str) -> list[tuple[str, ...]]:
+def cells(rows: Sequence[OutcomeRow], heading: str) -> list[tuple[str, ...]]:
     """Return the titles, and then the texts of each row. ``heading`` is the title above the labels."""
     columns = columns_of(rows)
     titles = heading, *(column.title for column in columns)
     return [titles, *((row.label, *(column.cell(row) for column in columns)) for row in rows)]
 
 
-def notes_of(row: Row) -> tuple[str, ...]:
+def notes_of(row: OutcomeRow) -> tuple[str, ...]:
     """Return the sentences without which a row's figures could mislead, the most important first."""
     return (row.obstacle,) if row.obstacle else (*warnings_of(row), *row.start.notes)
 
 
-def warnings_of(row: Row) -> Iterator[str]:
+def warnings_of(row: OutcomeRow) -> Iterator[str]:
     """Yield what went wrong in the runs of a row."""
 
     def among(count: int) -> str:
@@ -134,7 +134,7 @@ def warnings_of(row: Row) -> Iterator[str]:
         )
 
 
-def table_as_json(question: FuturesQuestion, rows: Sequence[Row]) -> dict[str, Any]:
+def table_as_json(question: FuturesQuestion, rows: Sequence[OutcomeRow]) -> dict[str, Any]:
     """Return the result of ``raftviz experiment outcomes --json``."""
     return {
         "failure": question.failure.words if question.failure else None,
@@ -146,7 +146,7 @@ def table_as_json(question: FuturesQuestion, rows: Sequence[Row]) -> dict[str, A
     }
 
 
-def _details(row: Row) -> dict[str, Any]:
+def _details(row: OutcomeRow) -> dict[str, Any]:
     groups = row.summary.as_json() if row.summary else {}
     stalls = (
         run.stall.length_us if run.stall and run.has_recovered else None for run in row.outcomes
@@ -161,7 +161,7 @@ def _exact_ms(time: Measured | None) -> float | None:
     return json_ms(time.exact) if time else None
 
 
-def _figures(row: Row) -> dict[str, Any]:
+def _figures(row: OutcomeRow) -> dict[str, Any]:
     """Return the figures of a row. A time that has no exact number is null."""
     return {
         "value": row.label,
@@ -180,7 +180,7 @@ def _figures(row: Row) -> dict[str, Any]:
     }
 
 
-def csv_text(rows: Sequence[Row], heading: str) -> str:
+def csv_text(rows: Sequence[OutcomeRow], heading: str) -> str:
     """Return the figures as CSV, with numbers that a spreadsheet can use. A time without one is empty."""
     text = io.StringIO()
     writer = csv.writer(text, lineterminator="\n")

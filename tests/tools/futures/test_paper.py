@@ -9,14 +9,8 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.files.session_file import SessionLoader
 from raftviz.system.worker_pools import InlinePool
-from raftviz.tools.futures.paper import (
-    MOST_TRIALS,
-    RANGES,
-    Elections,
-    batches_of,
-    measure,
-    trials_of,
-)
+from raftviz.tools.futures.computation import PaperRuns
+from raftviz.tools.futures.paper import MOST_TRIALS, PaperQuestion, statistics
 from raftviz.tools.futures.paper_trial import (
     LIMIT_US,
     FailoverTrial,
@@ -24,17 +18,15 @@ from raftviz.tools.futures.paper_trial import (
     run_trial,
     session_text,
 )
+from raftviz.tools.futures.rows import OutcomeRow
 
 FIVE_MS = TimeoutRange(150, 155)
 SHORT = TimeoutRange(12, 24)
 EQUAL = TimeoutRange(150, 150)
 
 
-def elections(timeouts: TimeoutRange, trials: int) -> Elections:
-    done = Elections(timeouts)
-    for finished in measure([timeouts], InlinePool(), trials=trials):
-        done.add(finished or [])
-    return done
+def elections(timeouts: TimeoutRange, trials: int) -> OutcomeRow:
+    return PaperRuns(PaperQuestion((timeouts,), trials), jobs=0).finish()[0]
 
 
 def opened(trial: FailoverTrial) -> Session:
@@ -47,22 +39,24 @@ def opened(trial: FailoverTrial) -> Session:
 
 @pytest.mark.slow
 def test_the_median_downtime_with_5_ms_of_randomness_is_as_in_the_paper() -> None:
-    median = elections(FIVE_MS, 100).median
+    median = elections(FIVE_MS, 100).typical_stall
 
     assert median is not None
-    assert median.downtime_us == pytest.approx(287_000, rel=0.1)
+    assert median.exact == pytest.approx(287_000, rel=0.1)
 
 
 @pytest.mark.slow
 def test_the_mean_downtime_with_timeouts_of_12_to_24_ms_is_as_in_the_paper() -> None:
-    assert elections(SHORT, 100).statistics()["mean"].exact == pytest.approx(35_000, rel=0.1)
+    assert statistics(elections(SHORT, 100).outcomes)["mean"].exact == pytest.approx(
+        35_000, rel=0.1
+    )
 
 
 def test_without_randomness_no_leader_is_elected_within_the_limit() -> None:
     done = elections(EQUAL, 10)
 
-    assert [trial.downtime_us for trial in done.trials] == [None]
-    assert done.statistics()["mean"].exact is None
+    assert (done.recovered.count, done.recovered.total, done.typical_stall) == (0, 1, None)
+    assert statistics(done.outcomes)["mean"].exact is None
 
 
 def test_a_seed_gives_the_same_trial_on_every_computer() -> None:
@@ -70,21 +64,19 @@ def test_a_seed_gives_the_same_trial_on_every_computer() -> None:
 
 
 def test_the_order_in_which_workers_finish_has_no_effect() -> None:
-    trials = [run_trial(SHORT, seed) for seed in range(5)]
+    runs = PaperRuns(PaperQuestion((SHORT,), 5))
+    runs.use_pool(InlinePool())  # a worker counts up, and this process counts down
+    while not runs.is_complete:
+        runs.poll(slice_s=0)
 
-    assert Elections(SHORT, trials).trials == Elections(SHORT, reversed(trials)).trials
+    assert runs.rows == (elections(SHORT, 5),)
 
 
 def test_each_trial_of_an_experiment_has_its_own_seed() -> None:
-    for timeouts in (FIVE_MS, EQUAL):
-        seeds = [
-            seed
-            for batch in batches_of(RANGES, 35, seed=2)
-            if batch.timeouts == timeouts
-            for seed in batch.seeds
-        ]
-        first = 2 * MOST_TRIALS
-        assert seeds == list(range(first, first + trials_of(timeouts, 35)))
+    random, equal = PaperQuestion((SHORT, EQUAL), 35, seed=2).starts()
+
+    assert (random.runs, equal.runs) == (35, 4)
+    assert [random.trial(number).seed - 2 * MOST_TRIALS for number in (1, 35)] == [0, 34]
 
 
 def test_the_session_of_a_trial_has_the_same_crash_and_election_times() -> None:
@@ -138,4 +130,7 @@ class _Busy(InlinePool):
 
 
 def test_the_caller_can_stop_while_no_trial_has_finished() -> None:
-    assert next(measure([SHORT], _Busy(), wait_s=0)) is None
+    runs = PaperRuns(PaperQuestion((SHORT,)))
+    runs.use_pool(_Busy())
+
+    assert runs.poll(slice_s=0) is None

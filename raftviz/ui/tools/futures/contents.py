@@ -12,7 +12,7 @@ from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
 from raftviz.tools.futures import table
 from raftviz.tools.futures.outcome import Outcome
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 from raftviz.tools.futures.summary import Summary
 from raftviz.tools.futures.table import OutcomeColumn
 from raftviz.tools.futures.variation import varied_setting
@@ -26,7 +26,7 @@ _STALL_TITLES = "Runs that\nrecovered", "Typical\nstall", "Worst\nstall", "Write
 """The page shows the first columns under these titles. A copy of the table has the others too."""
 
 
-def _leaderless(figure: Callable[[Summary], Measured]) -> Callable[[Row], str]:
+def _leaderless(figure: Callable[[Summary], Measured]) -> Callable[[OutcomeRow], str]:
     return lambda row: (
         figure(row.summary).words(duration_words) if row.summary and row.outcomes else table.NOTHING
     )

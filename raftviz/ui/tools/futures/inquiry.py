@@ -26,7 +26,7 @@ from raftviz.tools.futures.question import (
     FuturesError,
     FuturesQuestion,
 )
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 
 OF_FILE = "only a simulated cluster can keep running, so recordings and logs have no futures"
 OPEN_QUESTION = "futures would reveal the answer, so answer the lesson's question first"
@@ -148,7 +148,7 @@ class Inquiry:
         return self.graph is None and not self.question.load
 
     @property
-    def rows(self) -> list[Row]:
+    def rows(self) -> list[OutcomeRow]:
         """The rows, with the runs that have finished so far."""
         return [row for side in self._sides for row in side.rows]
 
@@ -173,7 +173,7 @@ class Inquiry:
         """The number of runs in all rows together."""
         return sum(side.total for side in self._sides)
 
-    def poll(self) -> list[Row] | str | None:
+    def poll(self) -> list[OutcomeRow] | str | None:
         """Simulate for a part of a frame, and sometimes return the rows so far.
 
         At the end, return an error message, or an empty text if no error has occurred.

@@ -22,7 +22,7 @@ from raftviz.tools.futures.failure import failure_before
 from raftviz.tools.futures.paper import GRAPHS, Graph
 from raftviz.tools.futures.question import DURATION_US, FollowedEntry, FuturesError, FuturesQuestion
 from raftviz.tools.futures.request import outcomes_question
-from raftviz.tools.futures.rows import Row
+from raftviz.tools.futures.rows import OutcomeRow
 from raftviz.tools.futures.variation import varied_settings
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.session.app_context import AppContext
@@ -233,7 +233,7 @@ class OutcomesView(JobPanel):
         self.told.setVisible(bool(words or warning))
         self.origin.setVisible(not (words or warning))
 
-    def _show_progress(self, rows: list[Row]) -> None:
+    def _show_progress(self, rows: list[OutcomeRow]) -> None:
         inquiry = self.inquiry
         assert inquiry is not None
         self.bar.setValue(inquiry.finished)
