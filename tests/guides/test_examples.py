@@ -43,6 +43,7 @@ PROGRAM = re.compile(r"^(python3 -m )?raftviz")
 SHORTER = {
     "futures ": "--runs 5",
     "experiment failover": "--trials 1 --timeouts 150-300 --jobs 1",
+    "experiment outcomes": "--runs 1 --for 1s --jobs 1",
     "--exhaustive": "--within 'servers=2 terms=1 commands=0 crashes=0'",
 }
 """Options that make slow commands fast."""

@@ -21,8 +21,10 @@ def is_like_new(start: Moment) -> bool:
         host.server.log.configuration in (None, usual) for host in state.hosts.values()
     )
     is_uneven = network.overrides or network.server_variants or network.links
-    is_plain = is_healthy(state) and not (is_uneven or start.history.needs_own_rules)
-    return are_members_usual and is_plain
+    # The file of a new cluster can't contain a user's rules, and it would name a hidden bug.
+    history = start.history
+    is_private = history.needs_own_rules or history.is_bug_hunt or history.hidden_variants
+    return are_members_usual and is_healthy(state) and not (is_uneven or is_private)
 
 
 class ServerPairing:

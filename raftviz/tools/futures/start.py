@@ -64,8 +64,6 @@ class FutureStart:
     ) -> None:
         if plan.new_cluster is not None:
             history = new_history(plan.new_cluster)
-            history.is_bug_hunt = moment.history.is_bug_hunt
-            history.hidden_variants = moment.history.hidden_variants
             moment, checker = Moment(history, history.root, 0, 0), Checker(history)
         self.moment, self.question, self.plan, self.row = moment, question, plan, row
         self.label, self.notes, self.obstacle = plan.label, plan.notes, plan.obstacle

@@ -164,8 +164,12 @@ def measured_again(session, row):
 REPAIRED = f"{SITES}crash Oslo\npause S5\nrun 200ms\nresume S5\nrun 50ms"
 
 
-def test_a_run_opens_as_a_branch_exactly_as_it_was_measured():
-    session = session_at_end(REPAIRED)
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "text", [REPAIRED, "cluster 3\nwhiteboard on\nelect S1\ncrash S1"], ids=["clock", "whiteboard"]
+)
+def test_a_run_opens_as_a_branch_exactly_as_it_was_measured(text):
+    session = session_at_end(text)
     futures = outcomes_of(session, "election_timeout", "100, 200")
     row = futures.finish()[1]
     (run,) = row.outcomes

@@ -106,6 +106,12 @@ def test_a_new_cluster_does_not_forget_an_earlier_fault():
     assert found.obstacle == plan.NOT_HEALTHY
 
 
+def test_no_new_cluster_gives_away_a_hidden_bug():
+    session = session_at_end(CRASH)
+    session.history.hidden_variants = frozenset({"no_log_check"})
+    assert plans(session, "servers", "3")[0].obstacle == plan.NOT_HEALTHY
+
+
 def test_a_new_cluster_has_no_followed_entry():
     (found,) = plans(CRASH, "servers", "3", followed=FollowedEntry(1, 1))
     assert found.obstacle == plan.NO_ENTRY
