@@ -28,7 +28,7 @@ _MIN_PAUSE_S = 0.01
 _KEYS = "xyz"
 
 
-class Load:
+class LiveLoad:
     """Clients that send requests regularly. ``per_second`` is the number of requests per second."""
 
     def __init__(self, client: LiveClient, machine: str) -> None:
@@ -68,7 +68,7 @@ class Load:
 
 async def _run(path: Path) -> None:
     folder = open_folder(path)
-    load = Load(LiveClient(folder), folder.settings.options.machine)
+    load = LiveLoad(LiveClient(folder), folder.settings.options.machine)
     running = asyncio.get_running_loop().create_task(load.run())
     while line := await asyncio.to_thread(sys.stdin.readline):
         content: str | float = json.loads(line)

@@ -66,7 +66,7 @@ class WriteCounts:
 
 
 @attrs.define
-class _Request:
+class _OpenRequest:
     """An open request. It ``is_counted`` if it's a write that began after the reader's start."""
 
     began_us: int
@@ -96,7 +96,7 @@ class _Tally:
         self._stalled_us: int | None = None
         self._waiting_writes = 0
 
-    def begin(self, request: _Request, now_us: int) -> None:
+    def begin(self, request: _OpenRequest, now_us: int) -> None:
         self.waiting += 1
         if request.is_write:
             self._waiting_writes += 1
@@ -105,7 +105,9 @@ class _Tally:
         if self._stalled_us is None:
             self._stalled_us = now_us
 
-    def end(self, request: _Request, now_us: int, *, has_succeeded: bool, has_failed: bool) -> None:
+    def end(
+        self, request: _OpenRequest, now_us: int, *, has_succeeded: bool, has_failed: bool
+    ) -> None:
         self.waiting -= 1
         if request.is_write:
             self._waiting_writes -= 1
@@ -160,7 +162,7 @@ class WriteReader:
     def __init__(self, settings: Settings, start: State) -> None:
         self._is_read = settings.options.blank.is_read
         self._network = start.network
-        self._open: dict[Address, _Request] = {}
+        self._open: dict[Address, _OpenRequest] = {}
         self._all = _Tally()
         self._sites: dict[str, _Tally] = defaultdict(_Tally)
         for client in start.clients.values():
@@ -197,7 +199,7 @@ class WriteReader:
                 if request := self._request_in(flight.source, flight.message):
                     request.copies.add(flight.id)
 
-    def _request_in(self, sender: Address, message: object) -> _Request | None:
+    def _request_in(self, sender: Address, message: object) -> _OpenRequest | None:
         request = self._open.get(sender)
         is_same = request and type(message) is ClientRequest and message.command == request.command
         return request if is_same else None
@@ -224,14 +226,14 @@ class WriteReader:
     def _begin(self, client: Client, operation: Operation, now_us: int, *, is_new: bool) -> None:
         is_write = not self._is_read(client.waiting or operation.command.text)
         site = self._network.sites.site_of(client.id)
-        request = _Request(now_us, site, is_write, is_write and is_new, operation.command)
+        request = _OpenRequest(now_us, site, is_write, is_write and is_new, operation.command)
         self._open[client.id] = request
         for tally in (self._all, self._sites[site]):
             tally.begin(request, now_us)
             if client.load:
                 tally.load_us = min(tally.load_us, now_us)
 
-    def _end(self, request: _Request, before: Client, after: Client, now_us: int) -> None:
+    def _end(self, request: _OpenRequest, before: Client, after: Client, now_us: int) -> None:
         del self._open[after.id]
         is_answered = after.answered > before.answered
         has_succeeded = is_answered and after.last_result != SESSION_EXPIRED
