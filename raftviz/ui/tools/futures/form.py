@@ -144,7 +144,8 @@ class OutcomesForm(QObject):
 
     def offer(self, settings: Sequence[VariedSetting]) -> None:
         """Offer the settings of a cluster, and keep the choice if it's among them."""
-        choices, title = [ONLY_LUCK, *settings, *GRAPHS], self.choice.title
+        choices: list[VariedSetting | Graph] = [ONLY_LUCK, *settings, *GRAPHS]
+        title = self.choice.title
         if choices != self._choices:
             self._choices = choices
             self.varied.clear()

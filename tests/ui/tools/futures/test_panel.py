@@ -18,14 +18,13 @@ from raftviz.ui.tools.futures import inquiry, sentences
 from raftviz.ui.tools.futures.groups import WON
 from raftviz.ui.tools.futures.panel import EMPTY, OutcomesView
 from tests.ui.panels.why.opened import why_page
-from tests.ui.tools.futures.waiting import answers, finish
+from tests.ui.tools.futures.waiting import CRASH, answers, finish, session_of
 from tests.ui.user import Person, SharedWindow
 
 pytestmark = pytest.mark.usefixtures("shared_plots", "without_workers")
 
 RUNS = 8
 ELECTED, VIOLATED = "Which server is elected", "Which property is violated"
-CRASH = "cluster 5 seed=7\nuntil leader\nat 600ms crash leader\n"
 RETURN = """cluster 3 seed=10
 timeout S1
 at 200ms bookmark "start"
@@ -47,19 +46,6 @@ crash S2
 restart S2
 timeout S3
 """
-
-
-@pytest.fixture
-def without_workers(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(
-        "raftviz.tools.futures.computation.RowRuns._are_workers_useful", lambda _: False
-    )
-
-
-def session_of(text: str) -> Session:
-    session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
-    session.go_to_end()
-    return session
 
 
 def opened(shared: SharedWindow, session: Session) -> tuple[Person, OutcomesView]:

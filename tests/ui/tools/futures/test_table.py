@@ -17,10 +17,7 @@ from raftviz.ui.stage.playback.time_slider import TimeSlider
 from raftviz.ui.tools.futures import panel
 from raftviz.ui.tools.futures.dots import DotAxis
 from tests.ui.teaching.lessons.student import Student
-from tests.ui.tools.futures.test_panel import CRASH, session_of, without_workers
-from tests.ui.tools.futures.waiting import finish, pick
-
-__all__ = ["without_workers"]  # a fixture
+from tests.ui.tools.futures.waiting import CRASH, finish, pick, session_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_workers")]
 

@@ -2,7 +2,17 @@
 
 from PySide6.QtWidgets import QApplication, QComboBox, QLabel, QPushButton
 
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session.session import Session
 from raftviz.ui.tools.futures.panel import OutcomesView
+
+CRASH = "cluster 5 seed=7\nuntil leader\nat 600ms crash leader\n"
+
+
+def session_of(text: str) -> Session:
+    session = Session.of_scenario(parse_scenario(f"raft 1\n{text}"))
+    session.go_to_end()
+    return session
 
 
 def finish(view: OutcomesView) -> None:
