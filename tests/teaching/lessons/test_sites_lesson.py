@@ -12,7 +12,7 @@ from raftviz.teaching.lessons.progress.course import Course, LastChapter
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
-from tests.teaching.lessons.lesson_steps import holds, step_of
+from tests.teaching.lessons.lesson_steps import holds, result, step_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -28,7 +28,7 @@ def ending_of(step: str, action: str) -> tuple[LessonRun, str]:
     for _ in range(1_000):
         run.observe()
         state = StateCursor(session.history, session.branch, session.count, first)
-        told = [result.sentence for result in task.results if result.condition.holds(state)]
+        told = [attempt.sentence for attempt in task.results if attempt.condition.holds(state)]
         if told or run.current.done_tasks:
             return run, "".join(told[:1])
         session.step()
@@ -77,6 +77,15 @@ def test_a_task_has_one_button_with_all_choices(step, tool, choices):
     assert tools_of(run.lesson, run.current.step) == (tool,)
     assert "crash" in unneeded_controls(run.lesson, run.current.step)
     assert len([*leaves([CLUSTER_OFFERS[tool](run.session.moment)])]) == choices
+
+
+def test_playback_stops_at_the_ticket_even_if_the_lesson_has_not_reacted_yet():
+    run = step_of(NAME, "the-slowest-day")
+    session = run.session
+    session.run_statements(read_statements("crash Oslo", ScenarioDraft(run.lesson.settings), 1))
+    forecast = result(run.look_ahead.looking(run.current.copy(), session.cursor))
+    ended, _ = ending_of("the-slowest-day", "crash Oslo")
+    assert forecast.stop_count == ended.session.count
 
 
 def test_an_unknown_site_has_no_number_of_servers():

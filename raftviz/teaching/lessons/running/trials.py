@@ -152,6 +152,7 @@ class StepTrial(BackgroundRun):
 
     def reaching_result(self) -> Generator[None, None, int | None]:
         """Return after how many events another ``result`` becomes true, or None if waiting brings none."""
+        self._perform_due_actions()  # The lesson reacts to the student's action before the next event.
         world, first, end_us = self.world, self.result, self.world.time_us + WAITING_US
         while any(task.results for task in self.open.values()):
             if world.next_us() > end_us or len(world.branch) >= self._last:
@@ -231,11 +232,14 @@ class StepTrial(BackgroundRun):
         scenario = syntax_tree.Scenario(self.world.settings, statements)
         ScenarioRunner(scenario, self.world, self._names, most=MAX_EVENTS).play()
 
-    def _observe(self) -> None:
+    def _perform_due_actions(self) -> None:
         for action in [*self._waiting]:
             if action.when is not None and action.when.holds(self.world):
                 self._waiting.remove(action)
                 self._perform(action.statements)
+
+    def _observe(self) -> None:
+        self._perform_due_actions()
         for at in [at for at, task in self.open.items() if task.condition.holds(self.world)]:
             self.finished[at] = len(self.world.branch)
             del self.open[at]
