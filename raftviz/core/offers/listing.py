@@ -20,6 +20,7 @@ from raftviz.core.session.selection import (
     PickedMachine,
     PickedMessage,
     PickedServer,
+    PickedSite,
     has_servers_of,
 )
 from raftviz.core.sim.actions import types as acts
@@ -74,6 +75,8 @@ def offers_for(moment: Moment, picked: Picked | None) -> Iterator[Offer]:
             yield from network.message_offers(moment, state.flights[flight])
         case PickedLink(source=source, target=target) if min(source, target) > 0:
             yield from network.link_offers(moment, source, target)
+        case PickedSite(name=site) if site in state.network.sites.names:
+            yield from site_offers(moment, site)
         case PickedEntry() if state.network.is_whiteboard:
             yield from moves.entry_offers(moment, picked)
 

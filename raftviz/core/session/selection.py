@@ -52,6 +52,13 @@ class PickedLink:
 
 
 @attrs.frozen
+class PickedSite:
+    """A selected site, by its name."""
+
+    name: str
+
+
+@attrs.frozen
 class PickedEntry:
     """A selected log entry of a server, by its index and term."""
 
@@ -171,6 +178,7 @@ Picked = (
     | PickedMessage
     | PickedClient
     | PickedLink
+    | PickedSite
     | PickedEntry
     | PickedCommit
     | PickedMachine

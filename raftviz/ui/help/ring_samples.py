@@ -31,6 +31,7 @@ from raftviz.ui.stage.ring.message_data import (
     Trajectory,
 )
 from raftviz.ui.stage.ring.picture import ClusterPicture, Marks
+from raftviz.ui.stage.ring.site_layout import site_outline
 from raftviz.ui.stage.ring.tally_forms import TallyForm
 from raftviz.ui.stage.ring.token_faces import token_face, with_badges
 
@@ -134,13 +135,12 @@ _AREAS = tuple(
 )
 
 _LOAD = LoadCounts("", 12, 0, 0, 2)
-_PLATE = Box(64, _Y - 10, 48, 22)
+_TITLE, _SPOTS = Box(56, _Y - 10, 48, 22), ((28, _Y + 1),)
 _SITE = symbols.SiteSign(
-    SiteArea("Oslo", (3,), ((28, _Y + 1),), _PLATE, _PLATE, _PLATE),
+    SiteArea("Oslo", (3,), _SPOTS, site_outline(_SPOTS, 24, _TITLE), _TITLE, _TITLE),
     24,
     _FONT,
     SiteFault(is_crashed=False, is_isolated=False),
-    has_clients=False,
 )
 
 RING_SAMPLES: dict[str, ClusterPicture] = {

@@ -61,7 +61,7 @@ def context_actions(
     separator = QAction(context.window)
     separator.setSeparator(True)
     yield separator
-    if isinstance(picked, selection.PickedLink):
+    if isinstance(picked, selection.PickedLink | selection.PickedSite):
         yield actions["load"]
         return
     yield actions["why"]

@@ -87,6 +87,8 @@ def inspect(  # noqa: C901, PLR0911 - one return for each type
                 return found
         case selection.PickedLink(source=source, target=target):
             return _inspect_link(moment, source, target)
+        case selection.PickedSite(name=site) if site in moment.network.sites.names:
+            return _inspect_site(moment, site)
         case selection.PickedEntry():
             return _inspect_entry(moment, picked) or inspect_server(moment, picked.server)
         case selection.PickedCommit() if is_shown(moment, picked):
@@ -96,6 +98,12 @@ def inspect(  # noqa: C901, PLR0911 - one return for each type
         case selection.PickedVote():
             return _inspect_vote(moment, picked)
     return inspect_cluster(moment, marked)
+
+
+def _inspect_site(moment: Moment, site: str) -> Inspection:
+    servers = [it for it in moment.servers if moment.network.sites.site_of(it) == site]
+    row = SelectionRow("servers", moment.naming.names(servers) if servers else NO_VALUE)
+    return Inspection(site, "site", (row,))
 
 
 def _inspect_client(moment: Moment, client: Client) -> Inspection:

@@ -43,7 +43,7 @@ def draw_head(look: HeadLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
         yield from _title(look, name, term, box, theme, typeface, is_low=box.h < _TWO_LINES * size)
         return
     lower = box
-    if name or head.label or head.role:
+    if name or head.label or head.role or head.site:
         lines = box.grown(0, min(0, 1.4 * size - box.h / 2))
         upper = lines._replace(h=0.54 * lines.h)
         lower = lines._replace(y=lines.y + upper.h, h=lines.h - upper.h)
@@ -106,7 +106,7 @@ def _title(
     *,
     is_low: bool = False,
 ) -> Drawing:
-    """Draw a name, the label, the role and a short term in one line, as far as they fit.
+    """Draw a name, the label, the role, a short term and the site in one line, as far as they fit.
 
     A low card has no room above its symbol, so its crown follows the words.
     """
@@ -133,10 +133,11 @@ def _title(
     elif role := first_fitting((head.role, head.exclusion), size, line.w, typeface):
         yield (drawn := typeface.in_box(role, line, size, theme.text, bold=is_bold, align=-1))
         line = _after(line, drawn.width + _SPACE * small)
-    if term and typeface.width(term, small) <= line.w:
-        base = line.moved(0, 0.35 * (size - small))
-        yield (drawn := typeface.in_box(term, base, small, theme.muted, align=-1))
-        line = _after(line, drawn.width + _SPACE * small)
+    for detail in (term, head.site):
+        if detail and typeface.width(detail, small) <= line.w:
+            base = line.moved(0, 0.35 * (size - small))
+            yield (drawn := typeface.in_box(detail, base, small, theme.muted, align=-1))
+            line = _after(line, drawn.width + _SPACE * small)
     if is_low and head.form == "leader" and line.w >= 1.1 * small:
         yield crown((line.x + 0.55 * small, line.y + line.h / 2), 0.55 * small, theme)
 

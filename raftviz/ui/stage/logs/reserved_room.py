@@ -149,6 +149,7 @@ def _head_width(head: RowHead, *, is_short: bool) -> float:
     first = name + (role + (_width(f"{head.label} ") if head.label else 0)) * (
         1 if is_short else 1.1
     )
+    first += _width(f" {head.site}") if head.site else 0
     # The third wording is a last resort, for which no room is planned.
     stored = head.stored_wordings[:2][-1] if is_short else head.stored
     symbol = _SLIDE_SYMBOL if head.form else 0

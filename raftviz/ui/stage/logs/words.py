@@ -75,7 +75,7 @@ def row_words(table: LogsTable, row: LogRow, details: Iterable[str] = ()) -> str
         parts.append(f"last entry {UNKNOWN if 'log' in body.unknown else body.log.last_index}")
     if body.known is not None and not head.is_crashed:
         parts.append(f"commitIndex {body.known}")
-    parts += head.vote, head.label, "marked in red" if head.is_broken else ""
+    parts += head.vote, head.label, head.site, "marked in red" if head.is_broken else ""
     about = ", ".join(filter(None, parts))
     title = f"{head.name}: {about}" if about else head.name
     note = ", ".join(row.note.lines) if row.note else ""

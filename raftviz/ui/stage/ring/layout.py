@@ -186,17 +186,17 @@ def with_ring(
     room: Box,
     share: float,
     ratios: _Ratios,
-    top: float = 0,
+    parts: tuple[float, ...] = (),
 ) -> RingLayout:
-    """Return the layout with a ring in a room. The place ``top``, which can be between two servers, is uppermost."""
+    """Return the layout with a ring in a room. ``parts`` are uneven places, as fractions of the way around."""
     wanted = plan.font * _RADII[min(len(servers), len(_RADII)) - 1]
     # In a small ring, the words of tokens need the room.
     if len(servers) > 3 or plan.width <= _NARROW:
         wanted = min(wanted, max(_RADII[-1] * plan.font, sqrt(plan.width * plan.height) / 13.5))
     if plan.width <= _NARROW:
         ratios = _TALLEST, ratios[1]
-    radius = _largest_radius(len(servers), room, wanted, share, ratios, top)
-    ring, spots = _on_ring(len(servers), room, radius, ratios, top)
+    radius = _largest_radius(len(servers), room, wanted, share, ratios, parts)
+    ring, spots = _on_ring(len(servers), room, radius, ratios, parts)
     return attrs.evolve(
         plan,
         ring=ring,
@@ -235,7 +235,7 @@ def client_boxes(
 
 
 def _largest_radius(
-    count: int, box: Box, radius: float, share: float, ratios: _Ratios, top: float
+    count: int, box: Box, radius: float, share: float, ratios: _Ratios, parts: tuple[float, ...]
 ) -> float:
     """Return the largest radius up to ``radius`` with which a ring of servers fits in a box.
 
@@ -243,7 +243,7 @@ def _largest_radius(
     """
 
     def fits() -> bool:
-        spots = _on_ring(count, box, radius, ratios, top)[1]
+        spots = _on_ring(count, box, radius, ratios, parts)[1]
         nearest = min((hypot(p.x - q.x, p.y - q.y) for p, q in pairwise(spots)), default=1e9)
         has_room = 2 * (radius + rim_room(radius)) <= min(box.w, box.h) + 6
         return has_room and radius <= min(share, 0.4) * nearest
@@ -254,18 +254,19 @@ def _largest_radius(
 
 
 def _on_ring(
-    count: int, box: Box, radius: float, ratios: _Ratios, top: float
+    count: int, box: Box, radius: float, ratios: _Ratios, parts: tuple[float, ...]
 ) -> tuple[Ring, list[RingPosition]]:
     """Return the largest ring whose servers fit in a box, and the positions of these servers."""
     reach = radius + rim_room(radius)
     wide, high = max(1.0, box.w - 2 * reach), max(1.0, box.h - 2 * reach)
     filling = wide / high * (sin(pi / 3) if count == 3 else 1)  # A triangle is wider than high.
     ratio = round(min(ratios[1], max(ratios[0], filling)), 2)
-    shape = _ring_shape(count, ratio, top)
+    shape = _ring_shape(count, ratio, parts)
     xs, ys = [spot.x for spot in shape], [spot.y for spot in shape]
     b = min(wide / max(0.01, max(xs) - min(xs)), high / max(0.01, max(ys) - min(ys)))
     b = min(b, (5.5 if count < 3 else 99) * radius)
-    ring = Ring(box.x + box.w / 2, box.y + (box.h - b * (max(ys) + min(ys))) / 2, ratio * b, b)
+    x = box.x + (box.w - b * round(max(xs) + min(xs), 2)) / 2
+    ring = Ring(x, box.y + (box.h - b * (max(ys) + min(ys))) / 2, ratio * b, b)
     return ring, [s._replace(x=round(ring.x + b * s.x), y=round(ring.y + b * s.y)) for s in shape]
 
 
@@ -273,8 +274,8 @@ _STEPS = 360
 
 
 @lru_cache(maxsize=128)
-def _ring_shape(count: int, wide: float, top: float) -> tuple[RingPosition, ...]:
-    """Return positions at equal distances on a ring with a height of 2, clockwise from the top.
+def _ring_shape(count: int, wide: float, parts: tuple[float, ...]) -> tuple[RingPosition, ...]:
+    """Return positions on a ring with a height of 2, clockwise from the top: evenly spread, or at ``parts``.
 
     In a wide ring, two servers are at the left and the right.
     """
@@ -284,7 +285,8 @@ def _ring_shape(count: int, wide: float, top: float) -> tuple[RingPosition, ...]
     angles = [start + 2 * pi * i / _STEPS for i in range(_STEPS + 1)]
     chords = [hypot(wide * (cos(q) - cos(p)), sin(q) - sin(p)) for p, q in pairwise(angles)]
     lengths, spots = [*accumulate(chords, initial=0.0)], []
-    for goal in (lengths[-1] * ((i - top) % count) / count for i in range(count)):
+    even = [lengths[-1] * i / count for i in range(count)]
+    for goal in [lengths[-1] * part for part in parts] or even:
         at = bisect_left(lengths, goal - 1e-9, lo=1) - 1
         angle = start + 2 * pi * (at + (goal - lengths[at]) / chords[at]) / _STEPS
         nx, ny = cos(angle) / wide, sin(angle)

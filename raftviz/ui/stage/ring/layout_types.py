@@ -1,6 +1,7 @@
 """The types that describe a layout of the cluster diagram."""
 
 from functools import cached_property, lru_cache
+from itertools import pairwise
 from math import atan2, hypot, sqrt, tau
 from typing import Any, NamedTuple
 
@@ -114,7 +115,7 @@ class SideArea:
 
 
 class SiteArea(NamedTuple):
-    """A site: the ``spots`` of its servers, clockwise, and its ``plate``, which has its title and its clients.
+    """A site: the ``spots`` of its servers, clockwise, and the convex ``outline`` around them and its title.
 
     A site without servers has one empty spot.
     """
@@ -122,13 +123,22 @@ class SiteArea(NamedTuple):
     name: str
     servers: tuple[int, ...]
     spots: tuple[Point, ...]
-    plate: Box
+    outline: tuple[Point, ...]
     title: Box
     client_row: Box
 
+    @property
+    def edges(self) -> list[LineSegment]:
+        """The pieces of the outline."""
+        return [LineSegment(*p, *q) for p, q in pairwise(self.outline + self.outline[:1])]
+
+    def contains(self, x: float, y: float) -> bool:
+        """Return whether a point is inside the outline."""
+        return all(edge.side(x, y) >= 0 for edge in self.edges)
+
 
 class RoundTripLabel(NamedTuple):
-    """The round trip between the two sites at the ``ends``, or else a list of several. ``words`` is a sentence."""
+    """The round trip between the two sites, on whose edges the ``ends`` are, or else a list of several. ``words`` is a sentence."""
 
     lines: tuple[str, ...]
     box: Box
@@ -164,12 +174,12 @@ class RingLayout:
     sites: tuple[SiteArea, ...] = ()
     round_trips: tuple[RoundTripLabel, ...] = ()
     ground: Box = Box(0, 0, 0, 0)  # noqa: RUF009 - a box is immutable
-    """With sites, the room between their plates."""
+    """With sites, the room between the rows of their names."""
 
     @cached_property
     def site_boxes(self) -> tuple[Box, ...]:
-        """The plates and the round trips, which nothing may cover."""
-        return *[area.plate for area in self.sites], *[label.box for label in self.round_trips]
+        """The names of the sites and the round trips, which nothing may cover."""
+        return *[area.title for area in self.sites], *[label.box for label in self.round_trips]
 
     @property
     def site_radius(self) -> float:
@@ -189,7 +199,7 @@ class RingLayout:
         return x + w / 2, y + h / 2
 
     def anchor(self, address: Address, across: float = 0.5) -> tuple[float, float]:
-        """Return the point at which the curves of a server or a client aim. Those of a client end below it, or at its plate."""
+        """Return the point at which the curves of a server or a client aim. Those of a client end below it, or at its site's row."""
         if address > 0:
             return self.center(address)
         x, y = self.clients[address].at(across, 1)

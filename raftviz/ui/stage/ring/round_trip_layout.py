@@ -4,15 +4,23 @@ Those of sites that aren't neighbors, and those without room, are listed below t
 """
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from itertools import pairwise, product
-from math import hypot
+from math import dist
 
 import attrs
 
 from raftviz.core.sim.units import ms_words, span_words
 from raftviz.ui.base.theme.geometry import Box, LineSegment, text_width
+from raftviz.ui.base.theme.primitives import Point
 from raftviz.ui.stage.model.sites import SiteDistance
-from raftviz.ui.stage.ring.layout_types import RingLayout, RoundTripLabel, line_height, small_font
+from raftviz.ui.stage.ring.layout_types import (
+    RingLayout,
+    RoundTripLabel,
+    SiteArea,
+    line_height,
+    small_font,
+)
 
 _PARTS = 0.5, 0.4, 0.6, 0.3, 0.7
 """The positions along the gap between two sites at which a label can stand."""
@@ -22,6 +30,9 @@ _TOKEN = 2.6, 1.1
 
 _SHORT_TOKEN = 1.8
 """Half the width of a token such as “vote?”, which must have room in the middle of a link."""
+
+_FAR = 5000
+"""A length in pixels that leads out of any diagram."""
 
 _LIST_SHARE = 0.22
 """The most that the list takes of the height."""
@@ -33,22 +44,39 @@ def with_round_trips(
     """Return the layout with a label for each round trip that has room, and the other round trips."""
     missing = []
     for trip in trips:
-        gaps = [
-            LineSegment(*before.spots[-1], *after.spots[0])
+        found = [
+            (*place, before, after)
             for before, after in pairwise(plan.sites + plan.sites[:1])
             if {before.name, after.name} == {trip.one, trip.other}
+            for place in _places(plan, trip, before, after)
         ]
-        if labels := [label for gap in gaps for label in _labels(plan, trip, gap)]:
-            plan = attrs.evolve(plan, round_trips=(*plan.round_trips, min(labels)[1]))
+        if found:
+            _, lines, box, before, after = min(found)
+            ends = _ends(box.at(0.5, 0.5), before, after)
+            label = RoundTripLabel(lines, box, trip.words, ends)
+            plan = attrs.evolve(plan, round_trips=(*plan.round_trips, label))
         else:
             missing.append(trip)
     return plan, missing
 
 
-def _labels(
-    plan: RingLayout, trip: SiteDistance, gap: LineSegment
-) -> Iterator[tuple[float, RoundTripLabel]]:
-    """Yield the free labels beside the gap between two sites, each after its cost."""
+def _ends(center: Point, before: SiteArea, after: SiteArea) -> tuple[Point, ...]:
+    """Return where the line through a label meets two areas. It's straight unless it would miss one."""
+    dx, dy = LineSegment(*before.spots[-1], *after.spots[0]).direction
+    ends = []
+    for area, length in ((before, -_FAR), (after, _FAR)):
+        ray = LineSegment(*center, center[0] + length * dx, center[1] + length * dy)
+        hits = [ray.at(part) for edge in area.edges if (part := ray.crossing(edge))]
+        ends.append(min(hits or area.outline, key=partial(dist, center)))
+    return tuple(ends)
+
+
+def _places(
+    plan: RingLayout, trip: SiteDistance, before: SiteArea, after: SiteArea
+) -> Iterator[tuple[float, tuple[str, ...], Box]]:
+    """Yield the cost, the lines and the box of each free place between two sites."""
+    gap = LineSegment(*before.spots[-1], *after.spots[0])
+    edges = before.edges + after.edges
     font, time, room = small_font(plan.font), ms_words(trip.time_us), plan.ground
     (dx, dy), ends = gap.direction, (gap[:2], gap[2:])
     token = Box.around(*gap.at(0.5), _SHORT_TOKEN * font, _TOKEN[1] * font)
@@ -64,18 +92,18 @@ def _labels(
             margin = 2 * plan.token
             is_outside = gap.side(*box.at(0.5, 0.5)) < 0
             is_clear = not (box.grown(margin, margin).meets(*ends) or box.touches(token))
-            if is_outside and is_clear and _is_free(plan, box):
+            if is_outside and is_clear and _is_free(plan, box, edges):
                 hinders = box.grown(_TOKEN[0] * font, _TOKEN[1] * font).meets(*ends)
                 cost = rank + 0.2 * step + 6 * abs(part - 0.5) + (3 if hinders else 0)
-                yield cost, RoundTripLabel(lines, box, trip.words, ends)
+                yield cost, lines, box
 
 
-def _is_free(plan: RingLayout, box: Box) -> bool:
-    spots = (spot for area in plan.sites for spot in area.spots)
+def _is_free(plan: RingLayout, box: Box, edges: Sequence[LineSegment]) -> bool:
     return (
-        all(hypot(*box.distances(*spot)) > plan.site_radius for spot in spots)
+        plan.is_free(box)
         and not any(box.touches(plan.crown_room(server)) for server in plan.servers)
-        and plan.is_free(box)
+        and not any(box.meets(edge[:2], edge[2:]) for edge in edges)
+        and not any(area.contains(*box.at(0.5, 0.5)) for area in plan.sites)
     )
 
 

@@ -1,27 +1,22 @@
 """Draws the sites and their round trips, at the coordinates of the diagram."""
 
 from collections.abc import Sequence
-from itertools import pairwise
-from math import dist
 
 from raftviz.ui.base.theme.cluster_symbols import dark_bar
-from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.base.theme.primitives import (
     Drawing,
     Figure,
     Stroke,
     Typeface,
     circle,
+    polygon,
     polylines,
     round_stroke,
     rounded,
-    segment,
 )
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.stage.ring.layout_types import RoundTripLabel
 from raftviz.ui.stage.ring.symbol_data import SiteSign
-
-_CORNER = 9
 
 
 def _fill(sign: SiteSign, theme: Theme) -> str:
@@ -33,27 +28,19 @@ def _edge(theme: Theme) -> str:
 
 
 def areas(signs: Sequence[SiteSign], labels: Sequence[RoundTripLabel], theme: Theme) -> Drawing:
-    """Draw the area around each site's servers, its plate, and the lines to the round trips."""
+    """Draw the area of each site, and the line of each round trip from edge to edge."""
+    for sign in signs:
+        yield Figure(polygon(sign.area.outline), _border(sign, theme), _fill(sign, theme))
     for label in labels:
         if label.ends:
             line = polylines((label.ends[0], label.box.at(0.5, 0.5), label.ends[1]))
-            yield Figure(line, round_stroke(_edge(theme), 2 * theme.stroke))
-    for sign in signs:
-        center, spots = sign.area.title.at(0.5, 0.5), sign.area.spots
-        points = (LineSegment(*p, *q).nearest(*center) for p, q in pairwise(spots[:1] + spots))
-        nearest = min((dist(point, center), point) for point in points)[1]
-        yield Figure(segment(center, nearest), round_stroke(_edge(theme), 0.5 * sign.font))
-    for sign in signs:
-        spots, fill = sign.area.spots, _fill(sign, theme)
-        for color, radius in ((_edge(theme), sign.radius), (fill, sign.radius - theme.stroke)):
-            if spots[1:]:
-                yield Figure(polylines(spots), round_stroke(color, 2 * radius))
-            else:
-                yield Figure(circle(*spots[0], radius), fill=color)
-        yield Figure(rounded(sign.plate, _CORNER), _plate_edge(sign, theme), fill)
+            yield Figure(line, round_stroke(_edge(theme), theme.stroke))
+            yield from (Figure(circle(*end, 3), fill=_edge(theme)) for end in label.ends)
 
 
-def _plate_edge(sign: SiteSign, theme: Theme) -> Stroke:
+def _border(sign: SiteSign, theme: Theme) -> Stroke:
+    if sign.is_selected:
+        return round_stroke(theme.accent, 2.5 * theme.stroke)
     if sign.fault.is_crashed:
         return round_stroke(theme.text, 1.7 * theme.stroke, 0.01, 2.5)
     if sign.fault.is_isolated:

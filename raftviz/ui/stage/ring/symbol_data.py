@@ -221,12 +221,7 @@ class SiteSign(NamedTuple):
     radius: float
     font: float
     fault: SiteFault
-    has_clients: bool
-
-    @property
-    def plate(self) -> Box:
-        """The drawn part of the plate. While no client is shown, that's only the title."""
-        return self.area.plate if self.has_clients else self.area.title
+    is_selected: bool = False
 
 
 class IdleLinksSign(NamedTuple):

@@ -8,13 +8,17 @@ import attrs
 import pytest
 
 from raftviz.core.compare.write_counts import BranchWrites
-from raftviz.core.session.selection import PickedServer
+from raftviz.core.offers.listing import offers_for
+from raftviz.core.session.selection import PickedServer, PickedSite
+from raftviz.core.sim.actions.types import PlaceServer
 from raftviz.core.sim.history import Moment
+from raftviz.ui.base.theme.geometry import LineSegment
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import ReservedRing, placed_in, stage_state
 from raftviz.ui.stage.ring.frames import cluster_picture
 from raftviz.ui.stage.ring.picture import ClusterPicture
+from raftviz.ui.stage.ring.touch.drag_actions import drag_effect
 from tests.core.sim.worlds import played
 from tests.ui.stage.descriptions import summary
 from tests.ui.stage.placements import placed
@@ -51,7 +55,7 @@ def covered(ring: ClusterPicture) -> Iterator[str]:
             yield "disc"
     yield from ("words" for one, other in combinations(words, 2) if one.touches(other))
     tears = [line for area in plan.sides for line in area.tears]
-    yield from ("tear" for area in plan.sites for it in tears if area.plate.meets(it[:2], it[2:]))
+    yield from ("tear" for area in plan.sites for it in tears if area.title.meets(it[:2], it[2:]))
 
 
 def runs_of_sites(moment: Moment) -> list[str]:
@@ -101,7 +105,9 @@ def test_the_round_trips_of_sites_that_are_no_neighbors_are_listed():
 def test_a_client_stands_at_its_site():
     ring = picture(placed((2, 2, 1), "request x=1 from C2"), size=RING)
     (client,) = ring.clients
-    assert [it.area.name for it in ring.sites if it.plate.contains(client.x, client.y)] == ["Paris"]
+    assert [
+        it.area.name for it in ring.sites if it.area.client_row.contains(client.x, client.y)
+    ] == ["Paris"]
 
 
 def test_a_load_is_one_figure_for_each_site_with_its_counts():
@@ -131,9 +137,34 @@ def test_the_distance_between_sites_makes_no_link_look_slow():
     assert [(link.source, link.target) for link in ring.links] == [(1, 2)]
 
 
-def test_a_click_on_a_name_selects_a_server_of_that_site():
+def test_a_click_on_a_name_selects_that_site():
     ring = picture(placed((3, 2)), size=RING)
-    assert ring.at(*ring.sites[1].area.title.at(0.5, 0.5)) == PickedServer(4)
+    assert ring.at(*ring.sites[1].area.title.at(0.5, 0.5)) == PickedSite("Paris")
+
+
+def test_a_selected_site_offers_its_own_actions():
+    offers = offers_for(now(placed((3, 2))), PickedSite("Paris"))
+    assert [offer.label for offer in offers] == ["Crash Paris", "Isolate Paris"]
+
+
+def test_an_area_contains_its_own_servers_and_no_others():
+    plan = picture(placed((3, 2, 0)), size=RING).plan
+    inside = [[it for it in plan.servers if area.contains(*plan.center(it))] for area in plan.sites]
+    assert inside == [[1, 2, 3], [4, 5], []]
+
+
+@pytest.mark.parametrize(
+    ("site", "action"), [(0, PlaceServer(5, "Oslo")), (1, None), (2, PlaceServer(5, "Rome"))]
+)
+def test_dropping_a_server_on_another_site_moves_it_there(site, action):
+    moment = now(placed((3, 2, 0)))
+    ring = picture(moment, size=RING)
+    path = LineSegment(*ring.plan.center(5), *ring.plan.sites[site].spots[0])
+    assert drag_effect(moment, ring, PickedServer(5), path, 0).action == action
+
+
+def test_large_text_in_a_low_ring_keeps_the_sites():
+    assert len(picture(placed((3, 2, 0)), size=(400.0, 240.0), text_scale=1.5).sites) == 3
 
 
 def test_a_ring_that_is_too_small_for_sites_still_has_all_servers_and_clients():
@@ -155,7 +186,7 @@ def test_a_slide_shows_the_sites_in_its_large_text():
 
 def test_cards_say_their_site():
     rows = logs_table(stage_state(now(placed((2, 1, 0), "place S2 in Rome")))).rows
-    assert [row.head.label for row in rows] == ["Oslo", "Rome", "Paris"]
+    assert [row.head.site for row in rows] == ["Oslo", "Rome", "Paris"]
 
 
 def test_a_screen_reader_hears_the_sites_and_their_round_trips():

@@ -40,6 +40,7 @@ class RowHead(msgspec.Struct, frozen=True, gc=False):
     voted_for: str = ""
     exclusion: str = ""
     """Why the server doesn't count, such as “removed”. Its ``role`` begins with this word."""
+    site: str = ""
 
     @property
     def stored(self) -> str:
@@ -72,7 +73,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         0 if shown.term_text == "?" else shown.term,
         shown.term_text,
         _vote_words(moment, host),
-        ", ".join(filter(None, dict.fromkeys((you, shown.label, site)))),
+        ", ".join(filter(None, dict.fromkeys((you, shown.label)))),
         host.status is CRASHED,
         host.id in state.harm.servers,
         is_leader=shown.role == "leader" and not shown.word and "roles" in state.details,
@@ -80,6 +81,7 @@ def head_of(state: StageState, host: Host) -> RowHead:
         form=shown.form,
         voted_for=_voted_for(moment, host),
         exclusion=shown.exclusion,
+        site=site,
     )
 
 

@@ -8,7 +8,7 @@ from raftviz.core.offers.moves import copy_offer, vote_offer
 from raftviz.core.offers.side_moves import isolate, move_to, other_sides
 from raftviz.core.session.selection import PickedMessage, PickedServer
 from raftviz.core.sim.actions.targets import selector_of
-from raftviz.core.sim.actions.types import Action, Drop, Heal, Partition
+from raftviz.core.sim.actions.types import Action, Drop, Heal, Partition, PlaceServer
 from raftviz.core.sim.history import Moment
 from raftviz.raft.sentences import capitalized
 from raftviz.raft.server import Candidate, Leader
@@ -40,7 +40,11 @@ def drag_effect(
     """
     if isinstance(dragged, PickedServer):
         server = dragged.id
-        if receiver := card or _receiver_at(moment, picture, server, path):
+        receiver = card or _receiver_at(moment, picture, server, path)
+        is_request = receiver and moment.network.is_whiteboard
+        if not is_request and (effect := _onto_site(moment, picture, server, path)):
+            return effect
+        if receiver:
             return _onto_server(moment, server, receiver)
         if moment.permissions.obstacle(Partition.word):
             return DragEffect(f"Drag {moment.naming.name(server)} onto another server")
@@ -65,6 +69,22 @@ def _receiver_at(moment: Moment, picture: ClusterPicture, server: int, path: Lin
         and (distance := hypot(sign.x - path.x2, sign.y - path.y2)) < 2 * sign.radius
     }
     return min(distances, key=distances.__getitem__, default=0) if _is_far(path) else 0
+
+
+def _onto_site(
+    moment: Moment, picture: ClusterPicture, server: int, path: LineSegment
+) -> DragEffect | None:
+    """Return the effect of dragging a server among sites, or None if the drag is about a partition."""
+    site, name = picture.site_at(*path.at(1)), moment.naming.name(server)
+    if site and site.name != moment.network.sites.site_of(server):
+        if obstacle := moment.permissions.obstacle(PlaceServer.word):
+            return DragEffect(str(capitalized(obstacle)))
+        return DragEffect(f"Release to move {name} to {site.name}", PlaceServer(server, site.name))
+    if picture.sites and (
+        moment.permissions.obstacle(Partition.word) or (site and not picture.sides)
+    ):
+        return DragEffect(f"Drag {name} to another site")
+    return None
 
 
 def _onto_server(moment: Moment, sender: int, receiver: int) -> DragEffect:

@@ -13,9 +13,10 @@ from raftviz.core.session.selection import (
     PickedLink,
     PickedMessage,
     PickedServer,
+    PickedSite,
     server_of,
 )
-from raftviz.core.sim.actions.types import Copy, Drop, Partition, ReachVoters
+from raftviz.core.sim.actions.types import Copy, Drop, Partition, PlaceServer, ReachVoters
 from raftviz.ui.base.qt.hover import show_clickable
 from raftviz.ui.base.theme.geometry import Box, LineSegment
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -83,6 +84,7 @@ class PointerInput(QObject):
         server = server_of(found)
         kinds = (Partition, ReachVoters, Copy) if moment.network.is_whiteboard else (Partition,)
         can_move = len(moment.state.hosts) > 1 and any(map(self.can_perform, kinds))
+        can_move |= bool(moment.network.sites) and self.can_perform(PlaceServer)
         return PickedServer(server) if server and can_move else None
 
     # Pointing
@@ -106,7 +108,7 @@ class PointerInput(QObject):
     def _aimed_at(self, at: QPointF) -> Picked | None:
         """Return the object at a point, or the marked message that has moved on from there."""
         found = self._canvas.picked_at(at)
-        is_missed = found is None or isinstance(found, PickedLink | PickedMessage)
+        is_missed = found is None or isinstance(found, PickedLink | PickedMessage | PickedSite)
         is_marked = isinstance(self.draggable(self._hovered), PickedMessage)
         return self._hovered if is_missed and is_marked else found
 

@@ -16,6 +16,7 @@ from raftviz.core.session.selection import (
     PickedLink,
     PickedMessage,
     PickedServer,
+    PickedSite,
     server_of,
 )
 from raftviz.core.sim.history import Moment
@@ -65,9 +66,9 @@ def _name_of(moment: Moment, thing: Picked | None) -> str:
             return f"{name(server)} #{index}"
         case PickedCommit(index=index):
             return f"#{index}"
-        case PickedClient(id=client):
-            return name(client)
-    owner = server_of(thing)
+        case PickedSite(name=site):
+            return site
+    owner = thing.id if isinstance(thing, PickedClient) else server_of(thing)
     return name(owner) if owner else CLUSTER
 
 
