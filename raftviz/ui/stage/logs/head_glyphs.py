@@ -112,10 +112,11 @@ def _title(
     """
     head, small = look.head, look.size
     words = " ".join(filter(None, (name, head.label, head.role, term)))
+    site = typeface.width(head.site, small) if head.site else 0
     size = round(small * ROLE_PX / DETAIL_PX)
     if (
         line.h < (_LOW_LINE * small if is_low else 1.15 * size)
-        or typeface.width(words, size, bold=True) > line.w
+        or typeface.width(words, size, bold=True) + site > line.w
     ):
         size = small
     name_ink = theme.broken if head.is_broken else theme.text

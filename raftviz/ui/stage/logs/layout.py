@@ -291,7 +291,7 @@ def grid_basis(table: LogsTable) -> object:
         table.selected_check,
         table.counted_indexes,
     )
-    rows = [row.head.label for row in table.rows], table.changes
+    rows = [row.head.label + row.head.site for row in table.rows], table.changes
     widths = _machine_width(table), _values_width(table.fullest_machine)
     parts = widths, table.is_machine_topic, table.has_sessions, table.has_facts, table.has_disks
     return (
@@ -432,7 +432,7 @@ def _head_width(table: LogsTable, room: LogsRoom, size: int) -> int:
     if room.needs:
         return round(room.needs.head * size)
     heads = [row.head for row in table.rows if table.you in (0, row.server)]
-    longest = max([len(head.name) + len(head.label) for head in heads])
+    longest = max([len(head.name) + len(head.label) + len(head.site) for head in heads])
     has_buttons = room.has_menus and room.width >= _LEAST_CARD * size
     wide = _BUTTONS_HEAD if has_buttons else _PLAIN_HEAD
     is_wide = room.width >= _NARROW_CARD * size or (

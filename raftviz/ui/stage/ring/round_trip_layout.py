@@ -44,14 +44,15 @@ def with_round_trips(
     """Return the layout with a label for each round trip that has room, and the other round trips."""
     missing = []
     for trip in trips:
-        found = [
+        places = [
             (*place, before, after)
             for before, after in pairwise(plan.sites + plan.sites[:1])
             if {before.name, after.name} == {trip.one, trip.other}
             for place in _places(plan, trip, before, after)
         ]
-        if found:
-            _, lines, box, before, after = min(found)
+        free = (place for place in sorted(places) if _is_free(plan, place[2]))
+        if found := next(free, None):
+            _, lines, box, before, after = found
             ends = _ends(box.at(0.5, 0.5), before, after)
             label = RoundTripLabel(lines, box, trip.words, ends)
             plan = attrs.evolve(plan, round_trips=(*plan.round_trips, label))
@@ -74,9 +75,8 @@ def _ends(center: Point, before: SiteArea, after: SiteArea) -> tuple[Point, ...]
 def _places(
     plan: RingLayout, trip: SiteDistance, before: SiteArea, after: SiteArea
 ) -> Iterator[tuple[float, tuple[str, ...], Box]]:
-    """Yield the cost, the lines and the box of each free place between two sites."""
+    """Yield the cost, the lines and the box of each place between two sites that no message passes."""
     gap = LineSegment(*before.spots[-1], *after.spots[0])
-    edges = before.edges + after.edges
     font, time, room = small_font(plan.font), ms_words(trip.time_us), plan.ground
     (dx, dy), ends = gap.direction, (gap[:2], gap[2:])
     token = Box.around(*gap.at(0.5), _SHORT_TOKEN * font, _TOKEN[1] * font)
@@ -92,17 +92,17 @@ def _places(
             margin = 2 * plan.token
             is_outside = gap.side(*box.at(0.5, 0.5)) < 0
             is_clear = not (box.grown(margin, margin).meets(*ends) or box.touches(token))
-            if is_outside and is_clear and _is_free(plan, box, edges):
+            if is_outside and is_clear:
                 hinders = box.grown(_TOKEN[0] * font, _TOKEN[1] * font).meets(*ends)
                 cost = rank + 0.2 * step + 6 * abs(part - 0.5) + (3 if hinders else 0)
                 yield cost, lines, box
 
 
-def _is_free(plan: RingLayout, box: Box, edges: Sequence[LineSegment]) -> bool:
+def _is_free(plan: RingLayout, box: Box) -> bool:
     return (
         plan.is_free(box)
         and not any(box.touches(plan.crown_room(server)) for server in plan.servers)
-        and not any(box.meets(edge[:2], edge[2:]) for edge in edges)
+        and not any(box.meets(edge[:2], edge[2:]) for area in plan.sites for edge in area.edges)
         and not any(area.contains(*box.at(0.5, 0.5)) for area in plan.sites)
     )
 
