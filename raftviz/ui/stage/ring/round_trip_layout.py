@@ -31,9 +31,6 @@ _TOKEN = 2.6, 1.1
 _SHORT_TOKEN = 1.8
 """Half the width of a token such as “vote?”, which must have room in the middle of a link."""
 
-_FAR = 5000
-"""A length in pixels that leads out of any diagram."""
-
 _LIST_SHARE = 0.22
 """The most that the list takes of the height."""
 
@@ -53,7 +50,7 @@ def with_round_trips(
         free = (place for place in sorted(places) if _is_free(plan, place[2]))
         if found := next(free, None):
             _, lines, box, before, after = found
-            ends = _ends(box.at(0.5, 0.5), before, after)
+            ends = _end(before, box.at(0.5, 0.5)), _end(after, box.at(0.5, 0.5))
             label = RoundTripLabel(lines, box, trip.words, ends)
             plan = attrs.evolve(plan, round_trips=(*plan.round_trips, label))
         else:
@@ -61,15 +58,9 @@ def with_round_trips(
     return plan, missing
 
 
-def _ends(center: Point, before: SiteArea, after: SiteArea) -> tuple[Point, ...]:
-    """Return where the line through a label meets two areas. It's straight unless it would miss one."""
-    dx, dy = LineSegment(*before.spots[-1], *after.spots[0]).direction
-    ends = []
-    for area, length in ((before, -_FAR), (after, _FAR)):
-        ray = LineSegment(*center, center[0] + length * dx, center[1] + length * dy)
-        hits = [ray.at(part) for edge in area.edges if (part := ray.crossing(edge))]
-        ends.append(min(hits or area.outline, key=partial(dist, center)))
-    return tuple(ends)
+def _end(area: SiteArea, center: Point) -> Point:
+    """Return the point on the edge of an area that's nearest to a label."""
+    return min((edge.nearest(*center) for edge in area.edges), key=partial(dist, center))
 
 
 def _places(
