@@ -160,7 +160,7 @@ def _lines(question: FuturesQuestion, rows: Sequence[OutcomeRow]) -> Iterator[st
         for note in table.notes_of(row):
             labels.setdefault(note, []).append(row.label)
     yield from (_wrapped(f"{listed(some)}: {note}") for note, some in labels.items())
-    yield _wrapped(f"{RECOVERY} {table.STALL}")
+    yield _wrapped(f"{RECOVERY} {table.STALL} {table.MISSED} {table.assumptions_of(rows)}")
 
 
 def _condition_cell(row: OutcomeRow) -> str:

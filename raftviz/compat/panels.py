@@ -4,6 +4,9 @@ import re
 
 from raftviz.core.reference.panel_titles import PanelId
 
+FIGURE_16_NAMES = ("election timeouts", "election-timeouts")
+"""The names of the panel that is now a preset of *Outcomes*."""
+
 FORMER_PANELS = {
     "answers": PanelId.SELECTION,
     "branches": PanelId.HISTORY,
@@ -12,8 +15,7 @@ FORMER_PANELS = {
     "counterexamples": PanelId.RULES,
     "deciding rule": PanelId.TRACE,
     "decisions": PanelId.SELECTION,
-    "election timeouts": PanelId.OUTCOMES,
-    "election-timeouts": PanelId.OUTCOMES,
+    **dict.fromkeys(FIGURE_16_NAMES, PanelId.OUTCOMES),
     "find": PanelId.RULES,
     "moves": PanelId.HISTORY,
     "next": PanelId.SELECTION,

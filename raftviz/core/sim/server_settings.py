@@ -261,8 +261,9 @@ def broadcast_warning(settings: Settings, network: Network, server: int) -> str:
     timeout_us = own.real_us(own.election_timeout_us[0])
     if BROADCASTS_PER_TIMEOUT * broadcast_us <= timeout_us:
         return ""
+    work = "A round trip plus a disk write" if own.disk_us[1] else "A round trip"
     return (
-        f"A round trip plus a disk write{_on(server)} takes up to {ms_words(broadcast_us)}. Raft needs that to "
+        f"{work}{_on(server)} takes up to {ms_words(broadcast_us)}. Raft needs that to "
         f"be much less than the shortest election timeout, {ms_words(timeout_us)} (broadcastTime ≪ "
         "electionTimeout, §5.6)."
     )

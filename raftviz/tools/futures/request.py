@@ -1,15 +1,19 @@
 """Start the futures that the window, a command or a Python program asks for."""
 
+from math import ceil
+
 import attrs
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.history import Moment
+from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S, instant_text
 from raftviz.tools.futures.computation import Futures
 from raftviz.tools.futures.failure import failure_before
 from raftviz.tools.futures.plan import plans_of, start_of
 from raftviz.tools.futures.question import (
     MAX_DURATION_US,
+    MAX_EVENTS,
     FuturesError,
     FuturesQuestion,
     why_no_futures,
@@ -25,6 +29,8 @@ LOAD = 20
 _SHORTEST_WATCH_S = 5
 _TIMEOUTS_PER_WATCH = 6
 """The watched time has room for a few split votes before its last quarter."""
+_EVENTS_PER_MESSAGE = 4
+"""Its arrival, a disk write, applying it, and the response."""
 
 
 def outcomes_question(
@@ -56,13 +62,22 @@ def outcomes_question(
     )
     plans = plans_of(start_of(moment, question), question)
     if duration_us is None:
-        timeout_us = max(
-            max(plan.settings.election_timeout_us[1], plan.settings.client_timeout_us)
-            for plan in plans
-        )
-        seconds = max(_SHORTEST_WATCH_S, -(-_TIMEOUTS_PER_WATCH * timeout_us // US_PER_S))
-        duration_us = min(seconds * US_PER_S, MAX_DURATION_US)
+        clusters = [plan.settings for plan in plans]
+        seconds = min(max(map(_wanted_s, clusters)), *map(_affordable_s, clusters))
+        duration_us = min(max(_SHORTEST_WATCH_S, seconds) * US_PER_S, MAX_DURATION_US)
     return attrs.evolve(question, duration_us=duration_us)
+
+
+def _wanted_s(settings: Settings) -> int:
+    """Return a watched time that suits the timeouts. No client waits beyond its deadline."""
+    client_us = min(settings.client_timeout_us, settings.deadline_us)
+    return ceil(_TIMEOUTS_PER_WATCH * max(settings.election_timeout_us[1], client_us) / US_PER_S)
+
+
+def _affordable_s(settings: Settings) -> int:
+    """Return a watched time in which a run stays below its limit of events."""
+    broadcasts_per_s = settings.load + US_PER_S / settings.heartbeat_us
+    return int(MAX_EVENTS / (broadcasts_per_s * _EVENTS_PER_MESSAGE * (settings.servers + 1)))
 
 
 def moment_at(session: Session, at_us: int | None) -> Moment:

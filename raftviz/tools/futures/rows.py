@@ -3,7 +3,7 @@
 from functools import cached_property
 from itertools import chain
 from math import ceil
-from statistics import median_low
+from statistics import fmean, median_low
 
 import attrs
 
@@ -87,6 +87,22 @@ class OutcomeRow:
     def unknown(self) -> Share:
         """The writes that got no answer in time, and may have happened."""
         return self._writes(sum(outcome.unknown for outcome in self.outcomes))
+
+    @property
+    def missed_per_run(self) -> float:
+        """The mean number of writes that failed or stayed unknown."""
+        return (self.failed.count + self.unknown.count) / max(1, len(self.outcomes))
+
+    @property
+    def writes_per_run(self) -> float:
+        """The mean number of writes in the watched time."""
+        return self.succeeded.total / max(1, len(self.outcomes))
+
+    @property
+    def elections(self) -> float | None:
+        """The mean number of terms until a new leader won, or None unless every run had one."""
+        terms = [outcome.terms for outcome in self.outcomes]
+        return fmean(terms) if terms and all(terms) else None
 
     def _writes(self, count: int) -> Share:
         total = sum(len(run.latencies_us) + run.failed + run.unknown for run in self.outcomes)

@@ -9,6 +9,7 @@ from typing import Any
 import attrs
 
 from raftviz.core.properties.properties import BY_NAME
+from raftviz.core.sim.links.placement import assumptions_sentence, cluster_assumptions
 from raftviz.core.sim.units import duration_words, json_ms
 from raftviz.system.measured import Measured
 from raftviz.system.text_rules import as_spreadsheet_text
@@ -16,9 +17,11 @@ from raftviz.system.word_lists import listed
 from raftviz.tools.futures.question import FuturesQuestion
 from raftviz.tools.futures.rows import OutcomeRow
 from raftviz.tools.futures.share import Share
+from raftviz.tools.futures.start import FutureStart
 from raftviz.tools.futures.writes import RECOVERY
 
 STALL = "A run's stall is its longest time without a successful write."
+MISSED = "Missed writes, those not confirmed in time, are a mean per run. Compare these, because the share of successes depends on the watched time."
 NO_RECOVERY = "never recovered"
 NOTHING = "–"
 
@@ -48,6 +51,12 @@ def _percent(share: Share) -> str:
     return f"{min(max(tenths, 1), 999) / 10:.1f}%"
 
 
+def _missed(row: OutcomeRow) -> str:
+    """Return a mean that only reads 0 if it's exactly that."""
+    mean = row.missed_per_run
+    return f"{mean:.1g}" if mean < 0.1 else f"{mean:,.1f}"
+
+
 RUN_COLUMNS = (
     OutcomeColumn(
         "Recovered",
@@ -60,15 +69,15 @@ RUN_COLUMNS = (
         lambda row: _stall_words(row, row.typical_stall),
     ),
     OutcomeColumn(
-        "Worst stall",
-        "The longest stall of all runs.",
+        "Worst seen",
+        "The longest stall of these runs. More runs may find a longer one.",
         lambda row: _stall_words(row, row.worst_stall),
     ),
 )
 WRITE_COLUMNS = (
     OutcomeColumn(
         "Succeeded",
-        "The writes that were confirmed before their deadline.",
+        "The writes of the watched time that were confirmed before their deadline.",
         lambda row: _percent(row.succeeded),
     ),
     OutcomeColumn(
@@ -83,6 +92,9 @@ WRITE_COLUMNS = (
         "Typical write",
         "The median time of the writes that succeeded.",
         lambda row: row.typical_write.words(duration_words) if row.typical_write else NOTHING,
+    ),
+    OutcomeColumn(
+        "Missed per run", MISSED, lambda row: _missed(row) if row.succeeded.total else NOTHING
     ),
 )
 PAPER_COLUMNS = (
@@ -109,6 +121,14 @@ def cells(rows: Sequence[OutcomeRow], heading: str) -> list[tuple[str, ...]]:
 def notes_of(row: OutcomeRow) -> tuple[str, ...]:
     """Return the sentences without which a row's figures could mislead, the most important first."""
     return (row.obstacle,) if row.obstacle else (*warnings_of(row), *row.start.notes)
+
+
+def assumptions_of(rows: Sequence[OutcomeRow]) -> str:
+    """Return a sentence with what all rows assume, or ""."""
+    start = rows[0].start
+    if not isinstance(start, FutureStart):
+        return ""
+    return assumptions_sentence(cluster_assumptions(start.moment, start.question.varied))
 
 
 def warnings_of(row: OutcomeRow) -> Iterator[str]:

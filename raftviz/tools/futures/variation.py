@@ -12,7 +12,7 @@ from raftviz.core.scenario.cluster_grammar import SETTINGS, read_settings
 from raftviz.core.scenario.tokens import Token, TokenStream
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.links.sites import RoundTrip, Sites, round_trip_fault
-from raftviz.core.sim.server_settings import SHORTEST_TIMER_US, current_settings
+from raftviz.core.sim.server_settings import SHORTEST_TIMER_US, client_timeout_us, current_settings
 from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.core.sim.units import in_ms, ms_words, span_words
 from raftviz.raft.addresses import standard_name
@@ -171,6 +171,11 @@ def _variation(settings: Settings, setting: VariedSetting, value: str) -> Variat
     changed = read_settings(_line(f"{setting.key}={word}", settings), Token("", 1), settings)
     if setting.key == TIMEOUT:
         changed = _with_timeout(settings, changed, is_range=bool(typed_text.range_ends(word)))
+    waited_us = client_timeout_us(changed, changed.network)
+    if setting.key == "client_timeout" and waited_us != changed.client_timeout_us:
+        return Variation(
+            f"{ms_words(waited_us)} (default)", changed
+        )  # It grows with the distances.
     row = _BY_KEY[setting.key]
     new = getattr(changed.options if row.of_options else changed, row.field)
     return Variation(_time_words(new) if setting.unit == "ms" else row.write(new), changed)

@@ -45,6 +45,8 @@ _MOST_EDITOR_COLUMN_PX = 760
 
 _DRAWER_SHARE = 0.33
 _WHAT_IF_SHARE = 0.47
+_OUTCOMES_PX = 430
+"""The height that a usual table of *Outcomes* needs, with its fields and notes."""
 _LOWER_FRAME_SHARE = 0.36
 _LOW_HISTORY_SHARE = 0.26
 _TRACE_SHARE = 0.45
@@ -202,6 +204,7 @@ class PlaceSizes:
     def _divide_stage_area(self, share: float) -> int:
         """Give the drawer or *What if?* its share of the height, and return it in pixels."""
         name = "what-if" if self._wide_place is Place.WHAT_IF else "drawer"
+        self._places.give_stage_away(is_given=self._outcomes_replace_stage)
         self._places.stage_frame.set_collapsed(collapsed=self._diagram_replaces_stage)
         if self._diagram_replaces_stage:
             name, share = "diagram", 1.0
@@ -218,6 +221,17 @@ class PlaceSizes:
             and not needs_stage
             and self._arrangement.wide == PanelId.DIAGRAM
             and _USUAL_DIAGRAM_PX * self.text_scale > _MOST_USUAL_DIAGRAM_SHARE * window.height()
+        )
+
+    @property
+    def _outcomes_replace_stage(self) -> bool:
+        """Whether the window doesn't have the height for both."""
+        arrangement = self._arrangement
+        return (
+            arrangement.wide == PanelId.OUTCOMES
+            and arrangement.is_outcomes_large
+            and not (arrangement.situation.has_text or self._window.canvas.planner.is_active)
+            and _OUTCOMES_PX * self.text_scale > _WHAT_IF_SHARE * self._window.height()
         )
 
     def _least_stage_height(self) -> int:

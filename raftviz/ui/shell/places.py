@@ -99,6 +99,7 @@ class Places(QWidget):
             self.frames[place] = frame
         self.frames[Place.RULES].remove_margin_and_header()
         self.frames[Place.WHY].has_header = False
+        self._shows_stage, self._is_stage_given = True, False
         self.enlarge_button = tool_button(
             "", tip="Expand the diagram to fill the window, or shrink it again."
         )
@@ -136,7 +137,8 @@ class Places(QWidget):
             if frame in shown:
                 (self.column if shown[frame] in column else self.beside_column).addWidget(frame)
         self._place_what_if(shown.get(self.frames[Place.WHAT_IF]))
-        self.stage_frame.setVisible(shows_stage)
+        self._shows_stage = shows_stage
+        self.give_stage_away(is_given=self._is_stage_given)
         self.comparison.setVisible(has_comparison and not is_covered)
         for frame, panel in shown.items():
             frame.show_panel(panel, is_closable=arrangement.is_closable(panel))
@@ -153,6 +155,11 @@ class Places(QWidget):
         has_run = (has_stage or has_comparison) and wide not in FULL_PAGES
         self._has_play_bar = has_run and not shows_slide
         self._show_play_bar()
+
+    def give_stage_away(self, *, is_given: bool) -> None:
+        """Hide the stage so that the page beside it gets its room, or bring it back."""
+        self._is_stage_given = is_given
+        self.stage_frame.setVisible(self._shows_stage and not is_given)
 
     def _place_what_if(self, panel: str | None) -> None:
         """Put *What if?* above the stage while it has tabs, because one of them opens a full page."""

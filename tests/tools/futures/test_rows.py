@@ -109,7 +109,7 @@ def test_clients_that_are_cut_off_with_their_site_do_not_count():
 
 def test_without_other_clients_there_is_no_verdict():
     row = row_of(SITES.replace("Rome S5", "Rome S5 clients") + "isolate Rome")
-    assert table.cells([row], "")[1][1:] == (table.NOTHING,) * 7
+    assert table.cells([row], "")[1][1:] == (table.NOTHING,) * 8
     assert "Rome" in table.notes_of(row)[0]
 
 

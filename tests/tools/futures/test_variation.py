@@ -115,3 +115,18 @@ def test_no_new_cluster_gives_away_a_hidden_bug():
 def test_a_new_cluster_has_no_followed_entry():
     (found,) = plans(CRASH, "servers", "3", followed=FollowedEntry(1, 1))
     assert found.obstacle == plan.NO_ENTRY
+
+
+def test_a_client_timeout_that_grows_is_labeled_with_the_time_that_runs():
+    far = SITES.replace("Rome 60ms", "Rome 200ms")
+    rows = outcomes_of(far, "client_timeout", "300, 400").rows
+    assert [row.label for row in rows] == ["605 ms (default)", "400 ms"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("deadline", ["1s", "60s"])
+def test_a_patient_client_gets_a_watched_time_that_can_run(deadline):
+    text = CRASH.replace("seed=3", f"seed=3 client_timeout=60s load=20 deadline={deadline}")
+    futures = outcomes_of(text, duration_us=None)
+    futures.complete()
+    assert len(futures.rows[0].outcomes) == 1

@@ -32,7 +32,7 @@ from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.run_plan import SearchGoal
 from tests.conftest import use_fork_server
 from tests.system.dying_worker import killed_once
-from tests.tools.futures.moments import CRASH, session_at_end, summary_of
+from tests.tools.futures.moments import CRASH, SITES, outcomes_of, session_at_end, summary_of
 from tests.tools.search.search_runner import run_to_end, search_for, stopped_clock
 
 pytestmark = pytest.mark.not_in_wine("Dask is too slow under Wine")
@@ -181,6 +181,19 @@ def test_the_workers_count_the_same_futures(cluster: LocalCluster) -> None:
         futures.poll(slice_s=0)
         time.sleep(0.01)
     assert futures.summary == summary_of(session, 8)
+
+
+@pytest.mark.long
+def test_the_workers_measure_the_same_rows(cluster: LocalCluster) -> None:
+    far, near = (
+        outcomes_of(f"{SITES}crash Oslo", "leader", "Oslo, Rome", runs=3) for _ in range(2)
+    )
+    far.use_pool(DaskPool(cluster.scheduler_address))
+    while not far.is_complete:
+        far.poll(slice_s=0)
+        time.sleep(0.01)
+    near.complete()
+    assert [row.outcomes for row in far.rows] == [row.outcomes for row in near.rows]
 
 
 @pytest.mark.slow

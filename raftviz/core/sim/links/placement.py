@@ -4,7 +4,7 @@ Both follow the members, rules, settings and faults of a moment. A time is a ``S
 of the latencies and disk writes, as long as the ``assumptions`` do.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 import attrs
 
@@ -14,28 +14,40 @@ from raftviz.core.sim.members import members_at
 from raftviz.core.sim.moment_counts import known_cluster
 from raftviz.core.sim.quorum_counts import Counted, would_suffice
 from raftviz.core.sim.server_settings import settings_of
+from raftviz.core.sim.units import span_words
 from raftviz.raft.quorum import Configuration
 
 Span = tuple[int, int]
 """The shortest and the longest time, in µs."""
 
-ONE_AT_A_TIME = "The times are for one write at a time, from a client that knows the leader."
-WRITES_QUEUE = "Writes that overlap can take up to one more round trip to a follower."
-FAULTS_STAY = "The current faults stay as they are."
-MEMBERS_STAY = "The membership change hasn't finished, so it takes both an old and a new majority."
-NO_BAD_LUCK = "No message is lost or reordered by chance."
-LOGS_ARE_CURRENT = "The next leader's log is up to date, and no server disrupts it."
-SESSION_IS_OPEN = "The client already has a session."
-TIMEOUTS_SUFFICE = "The election timeout is long enough to elect a leader and keep it."
+ONE_AT_A_TIME = "clients know the leader and send one write at a time (overlapping ones can take another round trip)"
+FAULTS_STAY = "the current faults stay"
+MEMBERS_STAY = "the membership change stays unfinished, so it takes an old and a new majority"
+NO_BAD_LUCK = "no message is lost or reordered by chance"
+LOGS_ARE_CURRENT = "the next leader's log is up to date, and no server disrupts it"
+SESSION_IS_OPEN = "clients already have a session"
+TIMEOUTS_SUFFICE = "the election timeout lets a leader win and stay"
+CLIENTS_STAY = "a crashed site's clients keep running"
+NO_JITTER = "links between sites have no jitter or pauses (real ones do, and then short timeouts cause needless elections)"
 
 
 @attrs.frozen
 class SiteLoss:
-    """What's left if a site's servers fail: the working ``voters``, and whether they can elect and commit."""
+    """What's left if a site's servers fail: the working ``voters``, and whether they can elect and commit.
+
+    ``leaders`` has the present leader if it can stay, and otherwise each server that can take over. ``write_us``
+    covers all of them, and all clients that reach them. It's None if there are none.
+    """
 
     site: str
     voters: tuple[int, ...]
-    survives: bool
+    leaders: tuple[int, ...]
+    write_us: Span | None
+
+    @property
+    def survives(self) -> bool:
+        """Whether the cluster can still commit."""
+        return bool(self.leaders)
 
 
 @attrs.frozen
@@ -76,8 +88,34 @@ def placement_answers(moment: Moment) -> PlacementAnswers:
         cluster.members,
         tuple(map(cluster.loss_of, sites.names)),
         tuple(cluster.leader_in(site.name) for site in sites if site.servers),
-        tuple(cluster.assumptions()),
+        (*cluster.assumptions(), *cluster_assumptions(moment)),
     )
+
+
+def cluster_assumptions(moment: Moment, varied: str = "") -> Iterator[str]:
+    """Yield what every figure about a cluster assumes, except about the setting with the key ``varied``."""
+    network = moment.network
+    servers = [settings_of(moment.history.settings, network, it) for it in moment.servers]
+    disk_us = _covering([own.disk_us for own in servers])
+    if disk_us and varied != "disk":
+        yield f"a disk write takes {span_words(disk_us) if disk_us[1] else 'no time'}"
+    if varied != "pre_vote" and not any(own.options.pre_vote for own in servers):
+        yield "PreVote is off"
+    if network.sites:
+        yield CLIENTS_STAY
+        is_steady = all(link.latency_us[0] == link.latency_us[1] for link in network.own_qualities)
+        if (
+            is_steady
+            and varied != "reorder"
+            and not any(it.reorder for it in network.all_qualities)
+        ):
+            yield NO_JITTER
+
+
+def assumptions_sentence(assumptions: Iterable[str]) -> str:
+    """Join assumptions so that nobody takes them for findings. Without any, return ""."""
+    clauses = "; ".join(assumptions)
+    return f"These figures assume that {clauses}." if clauses else ""
 
 
 class _PlacedCluster:
@@ -96,24 +134,29 @@ class _PlacedCluster:
         self._leader = leader.id if leader else 0
 
     def loss_of(self, site: str) -> SiteLoss:
-        lost = self._network.sites.servers_in(site)
+        sites = self._network.sites
+        lost = sites.servers_in(site)
         left = self._working.difference(lost)
-        survives = any(self._can_lead(server, left) for server in self._hosts if server not in lost)
-        return SiteLoss(site, tuple(sorted(left)), survives)
+        able = [it for it in self._hosts if it not in lost and self._can_lead(it, left)]
+        leaders = [self._leader] if self._leader in able else able
+        writes = (
+            self._write_us(home, sites.site_of(leader), self._answer_us(leader, left))
+            for leader in leaders
+            for home in sites.client_sites
+        )
+        return SiteLoss(
+            site, tuple(sorted(left)), tuple(leaders), _covering([*filter(None, writes)])
+        )
 
     def leader_in(self, site: str) -> LeaderPlace:
-        sites = self._network.sites
-        servers = [*filter(self._hosts.__contains__, sites.servers_in(site))]
-        commits = {
-            server: self._commit_us(server)
-            for server in servers
-            if self._can_lead(server, self._working)
-        }
-        answers = [_sum(span, (self._settings[at].apply_us,) * 2) for at, span in commits.items()]
-        writes = {
-            home: self._write_us(home, site, _covering(answers)) for home in sites.client_sites
-        }
-        return LeaderPlace(site, tuple(commits), _covering(commits.values()), writes)
+        sites, working = self._network.sites, self._working
+        servers = [
+            it for it in sites.servers_in(site) if it in self._hosts and self._can_lead(it, working)
+        ]
+        answer_us = _covering([self._answer_us(server, working) for server in servers])
+        writes = {home: self._write_us(home, site, answer_us) for home in sites.client_sites}
+        commit_us = _covering([self._commit_us(server, working) for server in servers])
+        return LeaderPlace(site, tuple(servers), commit_us, writes)
 
     def _can_lead(self, server: int, working: Collection[int]) -> bool:
         """Return whether a server can commit with these voters, after an election unless it leads now."""
@@ -140,8 +183,11 @@ class _PlacedCluster:
         cluster = known_cluster(self._moment, server)
         return would_suffice(cluster, self._hosts[server].server, what, voters, self.members)
 
-    def _commit_us(self, leader: int) -> Span:
-        copies = {at: self._copy_us(leader, at) for at in self._reached(leader, self._working)}
+    def _answer_us(self, leader: int, working: Collection[int]) -> Span:
+        return _sum(self._commit_us(leader, working), (self._settings[leader].apply_us,) * 2)
+
+    def _commit_us(self, leader: int, working: Collection[int]) -> Span:
+        copies = {at: self._copy_us(leader, at) for at in self._reached(leader, working)}
 
         def enough_us(end: int) -> int:
             order = sorted(copies, key=lambda voter: copies[voter][end])
@@ -180,7 +226,6 @@ class _PlacedCluster:
     def assumptions(self) -> Iterator[str]:
         network, options = self._network, [own.options for own in self._settings.values()]
         yield ONE_AT_A_TIME
-        yield WRITES_QUEUE
         yield TIMEOUTS_SUFFICE
         if network.groups or network.cuts or not all(it.can_write for it in self._hosts.values()):
             yield FAULTS_STAY

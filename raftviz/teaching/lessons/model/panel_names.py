@@ -1,6 +1,6 @@
 """Read the name of a panel in a lesson, a plan, a link or a layout."""
 
-from raftviz.compat.panels import FORMER_PANELS
+from raftviz.compat.panels import FIGURE_16_NAMES, FORMER_PANELS
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.scenario.typed_text import keyword
 
@@ -10,6 +10,11 @@ PANEL_NAMES = {
 """The panel for each id and current title. Error messages suggest these names."""
 
 _ALL_NAMES = {keyword(name): panel for name, panel in FORMER_PANELS.items()} | PANEL_NAMES
+
+
+def names_figure_16(name: str) -> bool:
+    """Return whether a panel's name asks for the paper's experiment in *Outcomes*."""
+    return keyword(name) in map(keyword, FIGURE_16_NAMES)
 
 
 def panel_id(name: str) -> str | None:

@@ -48,7 +48,7 @@ def _show_offer(button: QPushButton, text: str, offer: Offer | None) -> None:
 
 
 class _LossLine(QWidget):
-    """A site's verdict with its reason, and the two buttons for its faults."""
+    """A site's verdict with its reason, the time of a write without it, and the two buttons for its faults."""
 
     chosen = Signal(object)
 
@@ -56,15 +56,20 @@ class _LossLine(QWidget):
         super().__init__()
         self._offers: tuple[Offer, ...] = ()
         self.verdict, self.reason = text_label(), text_label(tone="muted")
+        self.latency = text_label()
+        self.latency.setToolTip(
+            "A write's time without this site, for all sites with clients. If the\nleader is lost, it also covers each server that can take over."
+        )
         self.buttons = [_button(partial(self._choose, at)) for at in range(2)]
-        lower = row_layout(None, (self.reason, 1), *self.buttons, spacing=3)
-        column_layout(self, self.verdict, lower, margins=0, spacing=0)
+        lower = row_layout(None, (self.latency, 1), *self.buttons, spacing=3)
+        column_layout(self, self.verdict, self.reason, lower, margins=0, spacing=0)
 
     def show_row(self, row: LossRow) -> None:
         self._offers = row.offers
         self.verdict.setText(row.verdict)
         set_style_property(self.verdict, "tone", "good" if row.survives else "broken")
         self.reason.setText(row.reason)
+        self.latency.setText(row.latency)
         for button, offer in zip(self.buttons, row.offers, strict=True):
             _show_offer(button, _VERBS[offer.id], offer)
 

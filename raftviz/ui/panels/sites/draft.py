@@ -53,6 +53,7 @@ class ClusterDraft(NamedTuple):
     timeout: str
     load: str
     deadline: str
+    disk: str
 
 
 def _preset(noun: str, sizes: tuple[int, ...], *round_trips_ms: int) -> PlacementTexts:
@@ -95,7 +96,8 @@ def draft_of(settings: Settings) -> ClusterDraft:
         placement = PlacementTexts(tuple(rows), tuple(trips), _ms_field(sum(settings.latency_us)))
     timeout = "–".join(map(_ms_field, settings.election_timeout_us))
     load = load if sites else load or USUAL_LOAD
-    return ClusterDraft(placement, timeout, str(load), _ms_field(settings.deadline_us))
+    disk = "–".join(dict.fromkeys(map(_ms_field, settings.disk_us)))
+    return ClusterDraft(placement, timeout, str(load), _ms_field(settings.deadline_us), disk)
 
 
 def settings_from(draft: ClusterDraft, usual: Settings) -> Settings:
@@ -110,6 +112,7 @@ def settings_from(draft: ClusterDraft, usual: Settings) -> Settings:
         sites=sites,
         latency_us=latency_us,
         election_timeout_us=_read_timeout(draft.timeout),
+        disk_us=_read_range("disk", draft.disk, 0),
         load=_read_count("load", draft.load, MOST_LOAD),
         deadline_us=_read_time("deadline", draft.deadline, SHORTEST_TIMER_US, LONGEST_DEADLINE_US),
     )
@@ -162,12 +165,15 @@ def _read_time(field: str, text: str, least_us: int, most_us: int) -> int:
 
 def _read_timeout(text: str) -> tuple[int, int]:
     """Return a range. As in the paper, a single time T means T to 2T, since equal timeouts split votes."""
-    if (ends := range_ends(keyword(text))) is None:
+    if range_ends(keyword(text)) is None:
         low_us = _read_time("timeout", text, SHORTEST_TIMER_US, LONGEST_SETTING_US // 2)
         return low_us, 2 * low_us
-    low_us, high_us = (
-        _read_time("timeout", end, SHORTEST_TIMER_US, LONGEST_SETTING_US) for end in ends
-    )
+    return _read_range("timeout", text, SHORTEST_TIMER_US)
+
+
+def _read_range(field: str, text: str, least_us: int) -> tuple[int, int]:
+    ends = range_ends(keyword(text)) or (text, text)
+    low_us, high_us = (_read_time(field, end, least_us, LONGEST_SETTING_US) for end in ends)
     if low_us > high_us:
-        raise FieldError("timeout", "Write the shorter time first, as in 150–300.")
+        raise FieldError(field, "Write the shorter time first, as in 150–300.")
     return low_us, high_us

@@ -117,13 +117,15 @@ class SitesForm(QWidget):
             self._trips[pair] = add("trip-{}-{}".format(*pair), "", "")
             self._trips[pair][1].setText(_NEW_ROUND_TRIP)
         self._inside = add("inside", "Inside a site", "round trip in ms")[1]
-        grid.addWidget(_heading("Timeouts and load"), grid.rowCount(), 0, 1, 2)
+        grid.addWidget(_heading("Timing and load"), grid.rowCount(), 0, 1, 2)
         tip = "A range, such as 150–300. A single number, such as 1000, means 1000–2000."
         self._timeout = add("timeout", "Election timeout (ms)", "a range", tip)[1]
         tip = "The clients send these writes, whether or not earlier ones were answered. 0 sends none."
         self._load = add("load", "Writes per second", "in all", tip)[1]
         tip = "A client gives up on a write after this time."
         self._deadline = add("deadline", "Write deadline (ms)", "for each write", tip)[1]
+        tip = "How long a server takes to save a vote or an entry, such as 2 or 1–5."
+        self._disk = add("disk", "Disk write (ms)", "a time or a range", tip)[1]
         return grid
 
     @property
@@ -137,7 +139,11 @@ class SitesForm(QWidget):
         trips = (self._trips[pair][1].text() for pair in combinations(range(count), 2))
         placement = PlacementTexts(tuple(sites), tuple(trips), self._inside.text())
         return ClusterDraft(
-            placement, self._timeout.text(), self._load.text(), self._deadline.text()
+            placement,
+            self._timeout.text(),
+            self._load.text(),
+            self._deadline.text(),
+            self._disk.text(),
         )
 
     def show_draft(self, draft: ClusterDraft) -> None:
@@ -153,6 +159,7 @@ class SitesForm(QWidget):
         self._timeout.setText(draft.timeout)
         self._load.setText(draft.load)
         self._deadline.setText(draft.deadline)
+        self._disk.setText(draft.disk)
         self.count.setValue(len(sites))
         self.error.hide()
         self._show_used_fields()

@@ -7,7 +7,13 @@ from raftviz.core.offers.sites import site_offers
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import leader_of
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.links.placement import LeaderPlace, SiteLoss, Span, placement_answers
+from raftviz.core.sim.links.placement import (
+    LeaderPlace,
+    SiteLoss,
+    Span,
+    assumptions_sentence,
+    placement_answers,
+)
 from raftviz.core.sim.units import in_ms, span_words
 from raftviz.raft.quorum import Configuration, is_quorum
 from raftviz.system.plurals import counted
@@ -24,6 +30,8 @@ class LossRow(NamedTuple):
     survives: bool
     reason: str
     offers: tuple[Offer, Offer]
+    latency: str
+    """How long a write takes without the site, or "" if none succeeds."""
 
     @property
     def verdict(self) -> str:
@@ -67,16 +75,17 @@ def sites_report(moment: Moment) -> SitesReport:
     warning = "" if current else NO_LEADER
     return SitesReport(
         warning if answers.can_commit else NO_MAJORITY,
-        tuple(
-            LossRow(
-                it.site, it.survives, _reason(it, answers.members), site_offers(moment, it.site)
-            )
-            for it in answers.losses
-        ),
+        tuple(_loss_row(moment, loss, answers.members) for loss in answers.losses),
         sites.client_sites,
         tuple(_leader_row(moment, place, current) for place in answers.leaders),
-        " ".join(answers.assumptions),
+        assumptions_sentence(answers.assumptions),
     )
+
+
+def _loss_row(moment: Moment, loss: SiteLoss, members: Configuration) -> LossRow:
+    latency = f"Writes: {_time_text(loss.write_us)} ms" if loss.write_us else ""
+    offers = site_offers(moment, loss.site)
+    return LossRow(loss.site, loss.survives, _reason(loss, members), offers, latency)
 
 
 def _reason(loss: SiteLoss, members: Configuration) -> str:

@@ -133,7 +133,7 @@ class SitesView(View):
             self._trouble = trouble
             self._context.show_panel(PanelId.SITES)  # A lesson that has closed had its own panels.
             self._set_editing(is_editing=False)
-            self._context.stage_parts[PanelId.CLUSTER].setFocus()  # Space plays the run.
+            self._context.show_panel(PanelId.CLUSTER)  # No page covers it, and Space plays the run.
 
         self._opener.open_paused(session, show)
 

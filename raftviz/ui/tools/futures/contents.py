@@ -9,6 +9,7 @@ import attrs
 
 from raftviz.core.sim.units import US_PER_MS, duration_words
 from raftviz.system.measured import Measured
+from raftviz.system.plurals import counted
 from raftviz.system.text_rules import as_spreadsheet_text
 from raftviz.tools.futures import table
 from raftviz.tools.futures.outcome import Outcome
@@ -22,8 +23,15 @@ from raftviz.ui.tools.futures.inquiry import Inquiry
 _HEADING_LETTERS = 21
 _SHORTEST_AXIS_US = 100 * US_PER_MS
 
-_STALL_TITLES = "Runs that\nrecovered", "Typical\nstall", "Worst\nstall", "Writes that\nsucceeded"
-"""The page shows the first columns under these titles. A copy of the table has the others too."""
+
+def _writes_cell(row: OutcomeRow) -> str:
+    if not row.succeeded.total:
+        return table.NOTHING
+    share, missed = table.WRITE_COLUMNS[0].cell(row), table.WRITE_COLUMNS[-1].cell(row)
+    return f"{share} of {row.writes_per_run:,.0f}\n{missed} missed"
+
+
+_WRITES = OutcomeColumn("Successful\nwrites", table.MISSED, _writes_cell)
 
 
 def _leaderless(figure: Callable[[Summary], Measured]) -> Callable[[OutcomeRow], str]:
@@ -86,8 +94,12 @@ def _wrapped(cell: str) -> str:
 def _columns(inquiry: Inquiry) -> Sequence[OutcomeColumn]:
     if inquiry.is_about_moment:
         return _MOMENT_COLUMNS
-    pairs = zip(table.columns_of(inquiry.rows), _STALL_TITLES, strict=False)
-    return [attrs.evolve(column, title=title) for column, title in pairs]
+    is_complete = inquiry.finished == inquiry.total
+    worst = f"Worst of\n{counted(inquiry.question.runs, 'run')}" if is_complete else "Worst\nso far"
+    titles = "Runs that\nrecovered", "Typical\nstall", worst
+    pairs = zip(table.columns_of(inquiry.rows), titles, strict=False)
+    stalls = [attrs.evolve(column, title=title) for column, title in pairs]
+    return stalls if inquiry.graph else [*stalls, _WRITES]
 
 
 def _heading(inquiry: Inquiry) -> str:
@@ -128,10 +140,19 @@ def notes_of(inquiry: Inquiry) -> str:
         summary = row.summary and attrs.evolve(row.summary, violations={})
         for note in table.notes_of(attrs.evolve(row, summary=summary)):
             labels.setdefault(note, []).append(label)
-    return "\n".join(
+    notes = (
         note if len(names) == len(rows) else f"{', '.join(names)}: {note}"
         for note, names in labels.items()
     )
+    return "\n".join(filter(None, (_elections(inquiry), *notes)))
+
+
+def _elections(inquiry: Inquiry) -> str:
+    """Say how many elections each value needs. A short timeout ends a stall sooner, but splits more votes."""
+    means = [f"{row.elections:.1f} with {row.label}" for row in inquiry.rows if row.elections]
+    if not (means and inquiry.question.varied):
+        return ""
+    return f"Elections until there's a new leader, on average: {'; '.join(means)}."
 
 
 def copied_text(inquiry: Inquiry) -> str:

@@ -3,11 +3,9 @@
 from collections.abc import Callable
 from functools import partial
 from itertools import pairwise
-from pathlib import Path
 
 import attrs
 from PySide6.QtCore import Signal
-from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.core.explain.findings.election_start import election_start
@@ -16,7 +14,6 @@ from raftviz.core.session.selection import PickedEntry
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
-from raftviz.system.atomic_write import write_atomically
 from raftviz.system.plurals import counted
 from raftviz.tools.futures.failure import failure_before
 from raftviz.tools.futures.paper import GRAPHS, Graph
@@ -36,6 +33,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.tools.futures import contents, sentences
+from raftviz.ui.tools.futures.export import copy_table, save_table
 from raftviz.ui.tools.futures.form import ONLY_LUCK, OutcomesForm
 from raftviz.ui.tools.futures.groups import SectionKind, TypicalRun, hides_violations, sections_of
 from raftviz.ui.tools.futures.inquiry import (
@@ -94,10 +92,13 @@ class OutcomesView(JobPanel):
         self.table, self.counts = OutcomeTable(), GroupCounts(self._open_typical)
         self.table.run_picked.connect(self.open_run)
         self.back = option_button(BACK, self._go_back)
+        self.button.setText("Simulate")
+        # A changed field starts the runs and moves Simulate, so Cancel is never in that row.
+        self.stop = option_button("Cancel", self.cancel)
         self.other_question = link_button(TO_MOMENT, self._ask_other_question)
-        self.copy = link_button("Copy table", self._copy)
-        self.save = link_button("Save as CSV…", self._ask_for_file)
-        for button in (self.button, self.back):
+        self.copy = link_button("Copy table", lambda: copy_table(self._context, self.inquiry))
+        self.save = link_button("Save as CSV…", lambda: save_table(self._context, self.inquiry))
+        for button in (self.button, self.stop, self.back):
             button.setProperty("small", "true")
         set_style_property(self.told, "tone", "strong")
         policy = self.bar.sizePolicy()
@@ -116,7 +117,9 @@ class OutcomesView(JobPanel):
             page, fields, self.bar, self.results, 4, more, None, margins=(12, 0, 10, 6), spacing=1
         )
         self.area.setWidget(page)
-        top = row_layout(None, (self.origin, 1), (self.told, 1), self.back, margins=(12, 2, 10, 2))
+        top = row_layout(
+            None, (self.origin, 1), (self.told, 1), self.stop, self.back, margins=(12, 2, 10, 2)
+        )
         top.addStrut(
             self.back.sizeHint().height()
         )  # The dots stay in place when the button appears.
@@ -133,9 +136,14 @@ class OutcomesView(JobPanel):
         if seen and not was_open and not self._context.arrangement.situation.has_text:
             self.look_at(None)
 
-    def look_at(self, thing: object) -> None:  # noqa: ARG002 - there's only one thing to show
-        """Measure the user's run, unless the table already does."""
-        if self.inquiry is None or self._outdated:
+    def look_at(self, thing: object) -> None:
+        """Measure the user's run, unless the table already does. A lesson's link chooses Figure 16 instead."""
+        if thing is not None:
+            if not isinstance(self.form.choice, Graph):
+                self.form.has_choice = True
+                self.form.choose(GRAPHS[0].title)
+                self._fail("")
+        elif self.inquiry is None or self._outdated:
             self.form.drop_special_question()
             self.begin()
 
@@ -156,6 +164,7 @@ class OutcomesView(JobPanel):
             self.inquiry,
             self._outdated,
             self.opened.shown,
+            self._needs_room,
         )
         if seen != self._seen:
             self._seen = seen
@@ -192,11 +201,23 @@ class OutcomesView(JobPanel):
         is_shown = any(origin.is_shown_by(session) for origin in inquiry.origins)
         return "" if is_shown or inquiry.question.failure else ELSEWHERE
 
+    @property
+    def _needs_room(self) -> bool:
+        """Whether the user reads the table, and has nothing to watch or to do on the stage."""
+        inquiry, session = self.inquiry, self._controller.session
+        if inquiry is None or not (inquiry.graph or inquiry.question.failure):
+            return False
+        is_watching = self.opened.shown or session.playback.playing
+        return not is_watching and session.cursor == self._asked_at
+
     def _show_state(self) -> None:
+        self._context.arrangement.enlarge_outcomes(is_large=self._needs_room)
         inquiry, runs, outdated = self.inquiry, self.job.runs, self._outdated
         is_paper = isinstance(self.form.choice, Graph)
         obstacle = "" if is_paper else obstacle_in(self._controller.session)
-        self.button.setText("Cancel" if runs else "Simulate")
+        if self.stop.hasFocus() and not runs:
+            self.button.setFocus()
+        self.stop.setVisible(runs)
         self.button.setEnabled(not obstacle)
         is_cut_short = inquiry is not None and not runs and inquiry.finished < inquiry.total
         is_due = inquiry is None or is_cut_short or bool(outdated)
@@ -270,15 +291,8 @@ class OutcomesView(JobPanel):
     def _order_focus(self) -> None:
         """Let the Tab key follow the page. By default, a new widget is the last one of its window."""
         form = self.form
-        fields = (
-            self.back,
-            form.varied,
-            form.values,
-            form.runs,
-            form.duration,
-            form.luck,
-            self.button,
-        )
+        choices = form.varied, form.values, form.runs, form.duration, form.luck
+        fields = self.back, *choices, self.button, self.stop
         results = *self.table.strips, *self.counts.findChildren(QPushButton)
         rest = self.copy, self.save, self.other_question, form.condition
         for before, after in pairwise((*fields, *results, *rest)):
@@ -322,6 +336,10 @@ class OutcomesView(JobPanel):
             return run.inquiry.origins[0]
         session = self._controller.own_session if run else self._controller.session
         return Origin(session, session.moment)
+
+    def turn(self) -> None:
+        """Simulate, and never cancel: a changed field may have just started the runs."""
+        (self._ask_again if self.job.runs else self.begin)()
 
     def begin(self) -> None:
         """Simulate what the fields ask about the displayed moment."""
@@ -390,8 +408,6 @@ class OutcomesView(JobPanel):
     def _ask_again(self) -> None:
         """Ask the changed question. One about a moment keeps it, unless the user has gone elsewhere."""
         inquiry = self.inquiry
-        if self.button.hasFocus() and self.button.underMouse():
-            return  # The click that ended the typing comes next, and would cancel what starts here.
         if inquiry and inquiry.is_about_moment and self.form.is_about_moment and not self._outdated:
             self._ask(list(inquiry.origins), previous=inquiry)
         else:
@@ -471,16 +487,3 @@ class OutcomesView(JobPanel):
             self.opened.leave()
         elif self.inquiry is not None:
             self.opened.go_to(self.inquiry.origins[0])
-
-    def _copy(self) -> None:
-        if self.inquiry is not None:
-            QGuiApplication.clipboard().setText(contents.copied_text(self.inquiry))
-            self.said.emit("Copied the table.")
-
-    def _ask_for_file(self) -> None:
-        if self.inquiry is not None:
-            save = partial(self._write, contents.csv_text(self.inquiry))
-            self._context.ask_for_new_file("Save table", "CSV table (*.csv)", "outcomes.csv", save)
-
-    def _write(self, text: str, path: Path) -> None:
-        self._context.save_file(path, partial(write_atomically, path, text.encode("utf-8-sig")))

@@ -17,7 +17,7 @@ from raftviz.ui.tools.futures.contents import TableContents
 from raftviz.ui.tools.futures.dots import AxisHeading, DotStrip
 from raftviz.ui.tools.futures.groups import GroupCount, Section, TypicalRun
 
-_GAP = 14
+_GAP = 12
 _Align = Qt.AlignmentFlag
 
 

@@ -12,7 +12,7 @@ from raftviz.tools.futures.plan import start_of
 from raftviz.tools.futures.report import NO_VIOLATION, omitted_sentence, timers_sentence
 from raftviz.tools.futures.share import Share
 from raftviz.tools.futures.summary import Summary
-from raftviz.tools.futures.table import RUN_COLUMNS
+from raftviz.tools.futures.table import MISSED, RUN_COLUMNS, STALL, assumptions_of
 from raftviz.tools.futures.variation import LEADER
 from raftviz.ui.tools.futures.groups import (
     followed_words,
@@ -27,7 +27,6 @@ _PAPER_STALL = (
     "A run's stall lasts from the crash until all running servers know the new leader. If that takes more than "
     "10 s, it never recovered."
 )
-_STALL = "A run's stall is its longest time without a successful write."
 _WITHOUT_LEADER = "The times count while no leader can reach a majority."
 _CLICK = "“Typical” is the median. Click a dot to watch its run."
 
@@ -75,17 +74,18 @@ def explanation(inquiry: Inquiry, summaries: Sequence[Summary]) -> str:
         notes.append(omitted_sentence(max((it.omitted_actions for it in summaries), default=0)))
     else:
         load = (
-            f"Clients send {counted(question.load, 'write')} a second, each with a deadline of "
-            f"{duration_words(question.deadline_us)}."
+            f"Clients send {counted(question.load, 'write')} a second for the watched time, each with a "
+            f"deadline of {duration_words(question.deadline_us)}."
         )
-        notes = [load, _STALL, RUN_COLUMNS[0].meaning, _CLICK]
+        notes = [load, MISSED, STALL, RUN_COLUMNS[0].meaning, _CLICK]
         if question.failure is not None and question.failure.omitted:
             notes.append(f"The runs leave out {counted(question.failure.omitted, 'later action')}.")
     if hides_violations(inquiry.origins[0].moment):
         notes.append(HIDDEN_VIOLATIONS)
     elif inquiry.is_about_moment and summaries and not any(map(_may_violate, summaries)):
         notes.append(NO_VIOLATION)
-    return " ".join(filter(None, notes))
+    assumptions = "" if inquiry.is_about_moment else assumptions_of(inquiry.rows)
+    return "\n".join(filter(None, (assumptions, " ".join(filter(None, notes)))))
 
 
 def _may_violate(summary: Summary) -> bool:

@@ -86,6 +86,18 @@ def test_a_commit_waits_for_the_next_site_after_a_crash() -> None:
     assert leader_in("Oslo", "crash Paris").commit_us == exactly(54)
 
 
+def test_a_loss_keeps_the_leader_if_it_can_and_otherwise_covers_each_heir() -> None:
+    oslo, paris, _ = placement_answers(placed(leader=1).moment).losses
+    assert (paris.leaders, paris.write_us) == ((1,), (ms(56), ms(104)))
+    assert oslo.leaders == (3, 4, 5)
+
+
+def test_a_varied_setting_is_no_assumption() -> None:
+    moment = placed().moment
+    usual, varied = ({*placement.cluster_assumptions(moment, key)} for key in ("", "pre_vote"))
+    assert usual - varied == {"PreVote is off"}
+
+
 def test_clients_that_are_cut_off_have_no_latency() -> None:
     assert leader_in("Oslo", "isolate Rome").write_us["Rome"] is None
 
@@ -184,6 +196,22 @@ def commits_without(world: World, site: str) -> bool:
 
 def wrong_losses(world: World, answers: PlacementAnswers) -> list[str]:
     return [it.site for it in answers.losses if it.survives != commits_without(world, it.site)]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(12))
+def test_the_simulator_agrees_with_the_time_after_a_loss(seed: int) -> None:
+    world = disturbed(seed)
+    for loss in placement_answers(world.moment).losses:
+        for server in loss.leaders[-1:]:
+            crashed = World.aside(world.moment)
+            do(crashed, f"crash {loss.site}")
+            future = led_by(crashed, server)
+            assert future is not None
+            clients = range(1, len(world.network.sites.names) + 1)
+            for took_us in filter(None, (write_us(future, server, it) for it in clients)):
+                assert loss.write_us is not None
+                assert loss.write_us[0] <= took_us <= loss.write_us[1]
 
 
 @pytest.mark.long

@@ -43,6 +43,11 @@ def test_a_timeout_below_the_round_trip_is_named_as_the_reason_for_no_leader():
     assert "150–300 ms" in trouble
 
 
+@pytest.mark.parametrize(("text", "disk_us"), [("0", (0, 0)), ("1-5", (ms(1), ms(5)))])
+def test_the_disk_takes_a_time_or_a_range(text, disk_us):
+    assert settings_from(DRAFT._replace(disk=text), FIRST_CLUSTER).disk_us == disk_us
+
+
 def test_settings_that_the_form_lacks_are_kept():
     usual = attrs.evolve(FIRST_CLUSTER, heartbeat_us=ms(33), latency_us=(400, 600))
     settings = settings_from(DRAFT, usual)

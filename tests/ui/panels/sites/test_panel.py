@@ -80,6 +80,14 @@ def test_a_button_opens_outcomes_beside_the_panel(person, view):
     assert {PanelId.SITES, PanelId.OUTCOMES} <= person.open_panels()
 
 
+def test_help_gives_way_to_the_form_and_to_its_cluster(person, view):
+    context = person.window.context
+    for then in (lambda: context.show_panel(PanelId.SITES), view.form.start.click):
+        context.show_panel(PanelId.GLOSSARY)
+        then()
+        assert PanelId.GLOSSARY not in person.open_panels()
+
+
 def test_network_leads_to_the_panel(person):
     person.window.cluster_settings.open()
     person.window.cluster_settings.popover.sites.click()

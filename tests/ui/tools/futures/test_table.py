@@ -14,6 +14,7 @@ from raftviz.core.sim.units import ms
 from raftviz.tools.futures.paper import GRAPHS
 from raftviz.tools.futures.paper_trial import run_trial
 from raftviz.ui.stage.playback.time_slider import TimeSlider
+from raftviz.ui.teaching.lessons.control.links import follow_link
 from raftviz.ui.tools.futures import panel
 from raftviz.ui.tools.futures.dots import DotAxis
 from tests.ui.teaching.lessons.student import Student
@@ -127,7 +128,7 @@ def test_the_keyboard_opens_a_run_and_escape_leads_back(shared_window):
     for key in (Qt.Key.Key_Right, Qt.Key.Key_Return):
         QTest.keyClick(strip, key)
     assert strip.dots[1].words in view.told.text()
-    assert "Worst stall: " in strip.accessibleName()
+    assert "Worst of 2 runs: " in strip.accessibleName()
     person.press("Escape")
     assert person.session.cursor == cursor
 
@@ -159,11 +160,32 @@ def test_a_click_on_simulate_after_typing_starts_the_runs(shared_window):
     view.form.values.setFocus()
     view.form.values.selectAll()
     QTest.keyClicks(view.form.values, "200")
-    view.button.setAttribute(Qt.WidgetAttribute.WA_UnderMouse)
     view.button.setFocus()
     view.button.click()
     assert view.job.runs
     assert view.inquiry.question.values == "200"
+
+
+def test_a_click_on_simulate_never_cancels(shared_window):
+    _, view = opened(shared_window)
+    pick(view.form.runs, "100 runs")
+    view.button.click()
+    assert view.job.runs
+
+
+@pytest.mark.long
+def test_the_table_has_the_room_of_the_stage_until_a_run_opens(shared_window, monkeypatch):
+    monkeypatch.setattr("raftviz.ui.shell.place_sizes._OUTCOMES_PX", 10_000)
+    person, view = measured(shared_window)
+    assert not person.window.stage.isVisible()
+    click(view, 0, 0)
+    assert person.window.stage.isVisible()
+
+
+def test_an_old_link_to_election_timeouts_chooses_figure_16(shared_window):
+    person, view = opened(shared_window)
+    follow_link(person.window.context, print, "view:election-timeouts")
+    assert view.form.choice is GRAPHS[0]
 
 
 def test_the_button_of_sites_updates_an_outdated_table(shared_window):
@@ -177,7 +199,7 @@ def test_cancel_keeps_the_finished_runs(shared_window):
     _, view = opened(shared_window)
     while not view.inquiry.finished:
         view.job.look()
-    view.button.click()
+    view.stop.click()
     assert not view.job.runs
     assert any(strip.dots for strip in view.table.strips)
     assert view.told.text() == panel.CANCELLED
@@ -214,7 +236,8 @@ def test_the_table_is_copied_and_saved(shared_window, tmp_path, monkeypatch):
     )
     view.copy.click()
     view.save.click()
-    assert QGuiApplication.clipboard().text().splitlines()[1].split("\t")[:5] == texts(view)[0]
+    copied = QGuiApplication.clipboard().text().splitlines()[1].split("\t")
+    assert [*copied[:4], f"{copied[4]} of 40 {copied[-1]} missed"] == texts(view)[0]
     (record,) = csv.DictReader(path.read_text("utf-8-sig").splitlines())
     assert record["recovered"] == str(RUNS)
 

@@ -6,7 +6,7 @@ from PySide6.QtGui import QGuiApplication
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.selection import PickedServer
-from raftviz.teaching.lessons.model.panel_names import panel_id
+from raftviz.teaching.lessons.model.panel_names import names_figure_16, panel_id
 from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 
@@ -20,6 +20,8 @@ def follow_link(context: AppContext, open_lesson: Callable[[str, str], object], 
         context.show_in_panel(PanelId.GLOSSARY, link)
     elif kind == "server" and target[1:].isdigit():
         context.controller.select(PickedServer(int(target[1:])))
+    elif kind == "view" and names_figure_16(target):
+        context.show_in_panel(PanelId.OUTCOMES, link)
     elif kind == "view" and (panel := panel_id(target)) is not None:
         context.show_panel(panel)
     elif kind == "lesson":
