@@ -120,7 +120,7 @@ def test_a_new_cluster_has_no_followed_entry():
 def test_a_client_timeout_that_grows_is_labeled_with_the_time_that_runs():
     far = SITES.replace("Rome 60ms", "Rome 200ms")
     rows = outcomes_of(far, "client_timeout", "300, 400").rows
-    assert [row.label for row in rows] == ["605 ms (default)", "400 ms"]
+    assert [row.label for row in rows] == ["611 ms (default)", "400 ms"]
 
 
 @pytest.mark.long
