@@ -57,6 +57,10 @@ class PickedSite:
 
     name: str
 
+    def __hash__(self) -> int:
+        """Return the same hash in each process, unlike that of a text."""
+        return hash(tuple(self.name.encode()))
+
 
 @attrs.frozen
 class PickedEntry:
