@@ -49,10 +49,10 @@ def _is_true(status: str, moment, client) -> bool:
     return status.partition(" for ")[0] == f"{verb} S{operation.asked}"
 
 
-def active_clients(moment) -> set[int]:
+def active_clients(moment, *, with_seated=False) -> set[int]:
     """Return the clients that wait, have a message in flight or a faulty link, or were served last.
 
-    A passenger leaves once the ticket is on the seat map.
+    A passenger leaves once the ticket is on the seat map, but ``with_seated`` still counts the last one.
     """
     state = moment.state
     served = (
@@ -64,7 +64,9 @@ def active_clients(moment) -> set[int]:
     links = [(flight.source, flight.target) for flight in state.flights.values()]
     latest = next(served, 0)
     is_seated = latest and state.clients[latest].last_result.startswith("seat")
-    named = {0 if is_seated else latest}.union(*links, *state.network.cuts, *state.network.links)
+    named = {0 if is_seated and not with_seated else latest}.union(
+        *links, *state.network.cuts, *state.network.links
+    )
     return {
         it.id for it in state.clients.values() if it.operation or (it.serial and it.id in named)
     }

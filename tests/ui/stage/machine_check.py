@@ -97,7 +97,8 @@ def _fact_faults(card, host, grid, repeats, moment):
     lines = [texts for piece, texts in card if isinstance(piece.look, FactsLook | NoteLook)]
     words, server = " ".join(text for texts in lines for text in texts), host.server
     index = 0 if host.status is CRASHED else server.last_applied
-    is_new = index > server.log.snapshot_index and repeats.get(index) in active_clients(moment)
+    recent = active_clients(moment, with_seated=True)
+    is_new = index > server.log.snapshot_index and repeats.get(index) in recent
     if is_new and not (moment.staging.is_lesson or moment.staging.is_slide):
         client = moment.state.clients[repeats[index]]
         asked = client.operation.asked if client.operation else client.leader
