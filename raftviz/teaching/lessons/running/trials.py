@@ -124,6 +124,7 @@ class StepTrial(BackgroundRun):
 
         The next heartbeat can belong to the effects of an action, but a new election does not.
         """
+        self._perform_due_actions()
         world = self.world
         count, calm, state = len(world.branch), is_quiet(world), _essentials(world)
         changed_us, end_us = world.time_us, world.time_us + WAITING_US
@@ -152,7 +153,7 @@ class StepTrial(BackgroundRun):
 
     def reaching_result(self) -> Generator[None, None, int | None]:
         """Return after how many events another ``result`` becomes true, or None if waiting brings none."""
-        self._perform_due_actions()  # The lesson reacts to the student's action before the next event.
+        self._perform_due_actions()
         world, first, end_us = self.world, self.result, self.world.time_us + WAITING_US
         while any(task.results for task in self.open.values()):
             if world.next_us() > end_us or len(world.branch) >= self._last:
@@ -189,6 +190,7 @@ class StepTrial(BackgroundRun):
 
     def reaching(self, count: int) -> Iterator[None]:
         """Wait until the branch has this number of events."""
+        self._perform_due_actions()
         while self.open and len(self.world.branch) < count:
             self.world.step()
             self._observe()
@@ -196,6 +198,7 @@ class StepTrial(BackgroundRun):
                 yield
 
     def _run(self, placed: NumberedStatement) -> Iterator[None]:
+        self._perform_due_actions()
         world, statement, until = self.world, placed.statement, None
         if isinstance(statement, syntax_tree.RunUntilCondition):
             end_us, until = world.time_us + statement.within_us, statement.condition
@@ -233,6 +236,7 @@ class StepTrial(BackgroundRun):
         ScenarioRunner(scenario, self.world, self._names, most=MAX_EVENTS).play()
 
     def _perform_due_actions(self) -> None:
+        """React as the lesson does. A trial can begin before the lesson has seen the student's action."""
         for action in [*self._waiting]:
             if action.when is not None and action.when.holds(self.world):
                 self._waiting.remove(action)

@@ -213,7 +213,9 @@ class TaskWatcher(QObject):
         if run is not None and not run.solution.is_demonstrating:
             step, at = run.current, run.reveals.present
             attempt = run.number, at.branch, run.look_ahead.actions(step.student_start, at)
-            progress = step.position, step.block_index, [*step.done_tasks]
+            # A reaction of the lesson changes what follows, so it needs a new forecast too.
+            reactions = len(step.waiting_actions)
+            progress = step.position, step.block_index, [*step.done_tasks], reactions
         if (attempt, progress) == (self._attempt, self._progress):
             self._follow_time()
             # A move may have come to rest.
