@@ -4,6 +4,7 @@ import pytest
 
 from raftviz.core.offers.listing import CLUSTER_OFFERS
 from raftviz.core.offers.offer import leaves
+from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.parser import read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.session.state_cursor import StateCursor
@@ -39,52 +40,42 @@ def ending_of(step: str, action: str) -> tuple[LessonRun, str]:
 def test_any_server_from_oslo_can_go_to_rome(server):
     run, _ = ending_of("move-one-server", f"place {server} in Rome")
     assert run.current.done_tasks
-    assert holds(run, 'committed("book Cy") and servers_in("Rome") == 1')
+    assert holds(run, 'committed("book Bob") and servers_in("Rome") == 1')
 
 
 @pytest.mark.parametrize(
     ("move", "lost"), [("S4 in Rome", "Oslo"), ("S5 in Oslo", "Oslo"), ("S2 in Paris", "Paris")]
 )
-def test_after_a_wrong_move_the_largest_site_fails_and_cy_waits(move, lost):
+def test_after_a_wrong_move_the_largest_site_fails_and_bob_waits(move, lost):
     run, sentence = ending_of("move-one-server", f"place {move}")
     assert lost in sentence
-    assert holds(run, 'waiting == 1 and not committed("book Cy")')
+    assert holds(run, 'waiting == 1 and not committed("book Bob")')
 
 
-@pytest.mark.parametrize(
-    ("step", "site", "passenger"),
-    [("a-blackout", "Paris", "Bob"), ("the-slowest-day", "Oslo", "Eve")],
-)
-def test_crashing_the_wrong_site_ends_with_a_ticket(step, site, passenger):
-    run, _ = ending_of(step, f"crash {site}")
-    assert not run.current.done_tasks
-    assert holds(run, f'committed("book {passenger}") and waiting == 0')
-
-
-@pytest.mark.parametrize(("site", "wait_ms"), [("Rome", 32), ("Paris", 72)])
-def test_eve_waits_one_round_trip_to_the_nearest_other_site(site, wait_ms):
-    run, _ = ending_of("the-slowest-day", f"crash {site}")
-    assert holds(run, "answered == 5")
-    assert run.session.moment.time_us - run.current.student_start.time_us == wait_ms * 1_000
-
-
-@pytest.mark.parametrize(
-    ("step", "tool", "choices"),
-    [("a-blackout", "crash-a-site", 2), ("move-one-server", "move-a-server", 10)],
-)
-def test_a_task_has_one_button_with_all_choices(step, tool, choices):
-    run = step_of(NAME, step)
-    assert tools_of(run.lesson, run.current.step) == (tool,)
-    assert "crash" in unneeded_controls(run.lesson, run.current.step)
-    assert len([*leaves([CLUSTER_OFFERS[tool](run.session.moment)])]) == choices
-
-
-def test_playback_stops_at_the_ticket_even_if_the_lesson_has_not_reacted_yet():
-    run = step_of(NAME, "the-slowest-day")
+@pytest.mark.parametrize(("passenger", "wait_ms"), [(3, 32), (4, 120)])
+def test_the_waits_in_the_text_are_those_of_the_run(passenger, wait_ms):
+    run = step_of(NAME, "summary")
     session = run.session
-    session.run_statements(read_statements("crash Oslo", ScenarioDraft(run.lesson.settings), 1))
+    state = StateCursor(session.history, session.branch, 0, 0)
+    answered = parse_condition(f"answered == {passenger}", 5)
+    count = next(at for at in range(session.count + 1) if answered.holds(state.at(at)))
+    assert parse_condition(f"time_since(request) == {wait_ms}", 5).holds(state.at(count))
+
+
+def test_the_task_has_one_button_with_all_choices():
+    run = step_of(NAME, "move-one-server")
+    assert tools_of(run.lesson, run.current.step) == ("move-a-server",)
+    assert "crash" in unneeded_controls(run.lesson, run.current.step)
+    assert len([*leaves([CLUSTER_OFFERS["move-a-server"](run.session.moment)])]) == 10
+
+
+@pytest.mark.parametrize("move", ["place S3 in Rome", "place S2 in Paris"])
+def test_playback_stops_at_the_ending_even_if_the_lesson_has_not_reacted_yet(move):
+    run = step_of(NAME, "move-one-server")
+    session = run.session
+    session.run_statements(read_statements(move, ScenarioDraft(run.lesson.settings), 1))
     forecast = result(run.look_ahead.looking(run.current.copy(), session.cursor))
-    ended, _ = ending_of("the-slowest-day", "crash Oslo")
+    ended, _ = ending_of("move-one-server", move)
     assert forecast.stop_count == ended.session.count
 
 

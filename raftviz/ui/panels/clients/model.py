@@ -48,6 +48,8 @@ class ChartOperation:
     answer_us: int = 0
     result: str = ""
     unexplained: bool = False
+    shows_wait: bool = False
+    """Whether its bar says how long the response took. With sites, that is what a placement costs."""
 
     @property
     def call(self) -> int:
@@ -153,6 +155,7 @@ class Operations(BranchIndex):
             return
         operation.answer, operation.answer_us = number, record.time_us
         operation.result = client_operations.received_result(record) or ""
+        operation.shows_wait = bool(self.history.settings.sites)
         self._answers.append(number)
         if checked is not None and checked.verdict is not ResponseVerdict.FINE:
             self._doubts.append((number, checked.verdict, operation))

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
+from raftviz.core.sim.units import duration_words
 from raftviz.ui.panels.clients.layout import Crowd, OperationBar, OperationsLayout
 
 WAITS_PX = 10.0
@@ -30,6 +31,8 @@ def placed_words(
                 continue
             command, start = part.operation.text, max(part.x0, 0.0)
             whole = command if part.waits else f"{command} → {part.operation.result or '–'}"
+            if part.operation.shows_wait and not part.waits:
+                whole += f" in {duration_words(part.operation.answer_us - part.operation.call_us)}"
             needed = measure(whole) + 2 * _MARGIN_PX
             end = part.x1 + (WAITS_PX if part.waits else 0.0)
             if above and end > 0 and needed - _MARGIN_PX <= following - start:

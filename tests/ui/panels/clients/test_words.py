@@ -1,7 +1,7 @@
 """The chart of the clients shows the value that was read, even if the bar is short."""
 
 from raftviz.ui.panels.clients.layout import OperationBar, OperationsLayout
-from raftviz.ui.panels.clients.model import ChartOperation
+from raftviz.ui.panels.clients.model import ChartOperation, SendAttempt
 from raftviz.ui.panels.clients.words import placed_words
 
 WIDTH, TEXT = 300.0, 60.0
@@ -33,3 +33,11 @@ def test_at_the_end_of_the_chart_the_text_stands_before_the_bar() -> None:
 
 def test_a_gap_between_two_bars_gets_only_one_text() -> None:
     assert len(lefts((190, 200), (280, 290))) == 1
+
+
+def test_a_bar_can_say_how_long_the_response_took() -> None:
+    sent = [SendAttempt(0, 8_000, 1)]
+    read = ChartOperation(0, -1, 1, "get x", sent, 5, 40_000, "42", shows_wait=True)
+    bar = OperationBar(read, 0, 0, 100, waits=False, tries=())
+    ((_, text, _),) = placed_words(OperationsLayout((-1,), (bar,), ()), WIDTH, lambda _: TEXT)
+    assert text == "get x → 42 in 32 ms"
