@@ -23,7 +23,7 @@ from raftviz.ui.home.tiles import CHECK_MARK, GAP, Tile, TileGrid, heading_label
 _ONE_ROW = 960
 """The width of the window that the title and all buttons need, in pixels at the normal text size."""
 
-_HIGHEST = 740
+_HIGHEST = 770
 """In a higher window, the cards grow no further."""
 
 _SMALL_MARK_PX = 22
@@ -69,14 +69,14 @@ class CourseSheet(HomeSheet):
 def chapter_card(
     title: str, motif: Motif, lessons: Sequence[Tile], challenges: Sequence[Tile]
 ) -> QFrame:
-    """Return a card with two halves, so that the challenges of all chapters begin at one height."""
+    """Return a card with two parts, so that the challenges of all chapters begin at one height."""
     card, heading = _card(title), _heading(motif, heading_label(title, CAPTION_PX))
     divider = text_label("Challenges", tone="muted", scale=1.08, bold=True)
     divider.setObjectName("divider")
     divider.setIndent(0)
     upper = column_layout(None, *lessons, None, spacing=0)
     lower = column_layout(None, divider, *challenges, None, spacing=0)
-    column_layout(card, heading, (upper, 1), (lower, 1), margins=6, spacing=4)
+    column_layout(card, heading, (upper, 5), (lower, 4), margins=6, spacing=4)
     return card
 
 
