@@ -3,7 +3,8 @@
 *Raft in ten pictures* has the same form, with a rule in place of each question.
 
 A question has a heading and a paragraph with its answer. The Markdown comment ``[also]`` has other wordings
-for the search, and ``[rules]`` has the ids of the rules that link to the question.
+for the search, and ``[rules]`` has the ids of the rules that link to the question. ``[panel]`` has the id of
+a panel in which readers can try their own case. A comment can't contain parentheses.
 
 A link *Watch it* names one of three kinds of files, and its title says what to show:
 
@@ -28,6 +29,8 @@ QUESTIONS_GUIDE = "questions"
 SUMMARY_GUIDE = "ten-pictures"
 
 WATCH_LINK = re.compile(r"\[Watch it\]\((\S+) '(.+)'\): (.+)")
+
+PANEL_NOTE = re.compile(r"(?m)^\[panel\]: # \((.*)\)$")
 
 
 @attrs.frozen
@@ -59,6 +62,7 @@ class RaftQuestion:
     wordings: str
     rules: tuple[str, ...]
     link: WatchLink | None
+    panel: str = ""
 
 
 def _watch_link(link: re.Match[str], moves: Mapping[str, list[str]]) -> WatchLink:
@@ -95,5 +99,6 @@ def raft_questions(guide: str = QUESTIONS_GUIDE) -> Mapping[str, RaftQuestion]:
                 notes.get("also", ""),
                 tuple(notes.get("rules", "").split()),
                 _watch_link(link, moves) if link else None,
+                notes.get("panel", ""),
             )
     return questions

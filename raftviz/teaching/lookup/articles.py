@@ -10,6 +10,7 @@ from markdown_it import MarkdownIt
 
 from raftviz.core.properties.properties import FIGURE_3
 from raftviz.core.reference.glossary import GLOSSARY, entry_of, plain_meaning
+from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.reference.questions import QUESTIONS_GUIDE, notes_in, raft_questions
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, Rule, place_in_figure
 from raftviz.core.reference.variant_pages import description_parts, safety_verdict
@@ -62,9 +63,12 @@ class Article:
 
     @property
     def run(self) -> "Article | None":
-        """The article whose run the user can watch for this one."""
+        """The article whose run the user can watch for this one, or the command that opens an answer's panel."""
         if self.kind == "Question":
-            return self if raft_questions()[self.title].link else None
+            question = raft_questions()[self.title]
+            if question.panel:
+                return Article("Command", question.panel, panel_title(question.panel), "")
+            return self if question.link else None
         return self if self.kind in ("Scenario", "Lesson", "Bug") else self.example
 
 

@@ -8,7 +8,9 @@ from pathlib import Path
 from PySide6.QtCore import QUrl, Signal
 from PySide6.QtGui import QTextBlock, QTextCursor
 
+from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.reference.questions import (
+    PANEL_NOTE,
     QUESTIONS_GUIDE,
     SUMMARY_GUIDE,
     WATCH_LINK,
@@ -28,7 +30,7 @@ ANSWERS_WAIT = "Answer the current question first. This guide could give away th
 _ABOUT_RAFT = QUESTIONS_GUIDE, SUMMARY_GUIDE
 """These guides have runs to watch, and can reveal the answer to an open question."""
 
-_WATCH = "watch:"
+_WATCH, _PANEL = "watch:", "panel:"
 
 _LINK = re.compile(r"((?P<guide>[\w-]+)\.md)?(#(?P<heading>[\w-]+))?")
 
@@ -43,6 +45,8 @@ class GuideReader(View):
 
     watch_wanted = Signal(object)
     """Emitted with the ``RaftQuestion`` whose run the user wants to watch."""
+    panel_wanted = Signal(str)
+    """Emitted with the id of the panel to which an answer leads."""
     guide_wanted = Signal(str, str)
     """Emitted with the guide and the heading to which a clicked link leads."""
 
@@ -73,13 +77,16 @@ class GuideReader(View):
             text = WATCH_LINK.sub(
                 lambda link: f"[Watch it]({_WATCH}{next(numbers)}): {link[3]}", text
             )
+            text = PANEL_NOTE.sub(
+                lambda note: f"[Open {panel_title(note[1])}]({_PANEL}{note[1]})", text
+            )
         self.page.show_guide(text, self._theme, self._is_link)
 
     def _is_link(self, href: str) -> bool:
-        """Return whether a link leads to a guide, a run or a website. Links to other files become text."""
+        """Return whether a link leads to a guide, run, panel or website. Links to other files become text."""
         if link := _LINK.fullmatch(href):
             return guide_file(link["guide"] or self.guide).is_file()
-        return href.startswith(("https://", _WATCH))
+        return href.startswith(("https://", _WATCH, _PANEL))
 
     def show_session(self, session: Session) -> None:  # noqa: ARG002 - an override
         """Hide the answers about Raft while a question is open."""
@@ -95,6 +102,9 @@ class GuideReader(View):
     def _follow(self, url: QUrl) -> None:
         href = url.toString()
         if not self._is_link(href):
+            return
+        if href.startswith(_PANEL):
+            self.panel_wanted.emit(url.path())
             return
         if href.startswith(_WATCH):
             watchable = [

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 from raftviz.core.reference.questions import raft_questions
 from raftviz.resources import docs_path
 from raftviz.ui.base.theme.theme import DARK, LIGHT
+from raftviz.ui.base.widgets.markdown import rich_text
 from raftviz.ui.help import guide_reader, guides_panel
 from raftviz.ui.help.guide_reader import anchor
 from raftviz.ui.help.guides_panel import GuidesView, guides_by_reader
@@ -46,6 +47,21 @@ def view(person: Person) -> GuidesView:
     view = person.window.panels["guides"].view
     view.show_section(GUIDES[0], "")
     return view
+
+
+@pytest.mark.slow
+def test_no_guide_shows_the_markup_of_a_comment() -> None:
+    for guide in GUIDES:
+        html = rich_text(docs_path(f"{guide}.md").read_text("utf-8"), LIGHT, {})
+        assert not re.findall(r".*: # \(.*", html), guide
+
+
+@pytest.mark.long
+def test_an_answer_about_placement_links_to_sites(person: Person, view: GuidesView) -> None:
+    view.show_section("questions", "")
+    link = view.page.document().find("Open Sites").charFormat().anchorHref()
+    view.page.anchorClicked.emit(QUrl(link))
+    assert "sites" in person.open_panels()
 
 
 def test_help_begins_with_getting_started(qtbot: QtBot) -> None:

@@ -69,6 +69,21 @@ def watch(person: Person, typed: str) -> None:
     opened.watch_button.click()
 
 
+@pytest.mark.long
+def test_a_long_question_about_placement_lists_sites(person: Person) -> None:
+    typed = (
+        "Where should the leader be? And if Dublin goes down while it has the leader, "
+        "how long do writes stall with an election timeout of 500 ms?"
+    )
+    assert "sites" in [found.target for found in search(person, typed).results]
+
+
+@pytest.mark.long
+def test_an_answer_about_placement_opens_sites(person: Person) -> None:
+    watch(person, "Are two data centers enough?")
+    assert "sites" in person.open_panels()
+
+
 @pytest.mark.parametrize("steps", [0, 1])
 def test_a_hunt_is_found_only_after_the_student_has_begun_it(person: Person, steps: int) -> None:
     complete_steps(person.window.lessons.progress.store, "a-wrong-balance", steps)

@@ -4,6 +4,7 @@ import sqlite3
 import time
 from collections.abc import Generator, Iterable, Iterator
 from html import escape
+from itertools import chain
 
 from PySide6.QtCore import QEvent, QObject, Qt, QTimer, QUrl
 from PySide6.QtGui import QKeyEvent
@@ -218,7 +219,16 @@ class CommandPalette(Dialog):
             self._advice = ONLY_ENGLISH
         elif ranked.lacks_answer:
             self._advice = NO_GOOD_MATCH
-        return ranked.groups
+        return self._with_panels(ranked.groups)
+
+    def _with_panels(self, groups: dict[str, list[Article]]) -> dict[str, list[Article]]:
+        """Add the commands of the panels to which the listed answers lead."""
+        listed = [*chain(*groups.values())]
+        runs = (article.run for article in listed if article.kind == "Question")
+        for id_ in dict.fromkeys(run.target for run in runs if run and run.kind == "Command"):
+            if (command := contents.command_article(self._commands[id_])) not in listed:
+                groups.setdefault(GROUPS["Command"], []).append(command)
+        return groups
 
     def _listed_commands(self, typed: str) -> Iterator[WindowCommand]:
         """Yield the commands that can run, and those whose whole name was typed, which say why they can't.
@@ -301,8 +311,9 @@ class CommandPalette(Dialog):
         paragraphs: list[str] = []
         self.open_button.setVisible(article is not None and article.kind != "Command")
         self.watch_button.setVisible(bool(article and article.run) and not self._is_question_open)
-        is_lesson = article and article.run and article.run.kind == "Lesson"
-        self.watch_button.setText(START_LESSON if is_lesson else WATCH_IT)
+        if article and (run := article.run):
+            texts = {"Lesson": START_LESSON, "Command": f"Open {run.title}"}
+            self.watch_button.setText(texts.get(run.kind, WATCH_IT))
         if self._advice and self._number <= 0 and not self.is_reading:
             chapters = dict.fromkeys(
                 escape(question.chapter) for question in raft_questions().values()
