@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 
 from raftviz.core.sim.units import duration_words
 from raftviz.ui.panels.clients.layout import Crowd, OperationBar, OperationsLayout
+from raftviz.ui.panels.clients.model import ChartOperation
 
 WAITS_PX = 10.0
 """How far the bar of an operation without a response extends beyond the last event, in pixels."""
@@ -30,9 +31,7 @@ def placed_words(
             if not isinstance(part, OperationBar):
                 continue
             command, start = part.operation.text, max(part.x0, 0.0)
-            whole = command if part.waits else f"{command} → {part.operation.result or '–'}"
-            if part.operation.shows_wait and not part.waits:
-                whole += f" in {duration_words(part.operation.answer_us - part.operation.call_us)}"
+            whole = command if part.waits else _with_response(part.operation)
             needed = measure(whole) + 2 * _MARGIN_PX
             end = part.x1 + (WAITS_PX if part.waits else 0.0)
             if above and end > 0 and needed - _MARGIN_PX <= following - start:
@@ -47,3 +46,10 @@ def placed_words(
                 yield part, whole, part.x0 - needed + _MARGIN_PX
             elif measure(command) + 2 * _MARGIN_PX <= part.x1 - start:
                 yield part, command, start + _MARGIN_PX
+
+
+def _with_response(operation: ChartOperation) -> str:
+    text = f"{operation.text} → {operation.result or '–'}"
+    if operation.shows_wait:
+        return f"{text} in {duration_words(operation.answer_us - operation.call_us)}"
+    return text
