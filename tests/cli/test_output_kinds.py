@@ -84,6 +84,7 @@ ALL = WRITERS | CREATORS
 WITHOUT_OUTPUT = {
     *("actions", "bench", "campaign", "experiment failover", "experiment sweep", "futures"),
     *("desktop remove", "lessons list", "lessons play", "lessons report", "report", "variants"),
+    "experiment outcomes",  # Its CSV goes to standard output.
     "open",  # Without a screen, it picks a free name for its screenshot.
     *SECTIONS["For running a real cluster"],  # They create a cluster only in an empty folder.
 }

@@ -23,8 +23,7 @@ from raftviz.core.recordings.settings import (
 )
 from raftviz.core.recordings.sites import SITES
 from raftviz.core.sim.clients.client import Client, LoadNotes, Operation
-from raftviz.core.sim.clients.load import Load
-from raftviz.core.sim.links.network import NOTHING, Link, LinkQuality, Network
+from raftviz.core.sim.links.network import NOTHING, Link, LinkQuality, Load, Network
 from raftviz.core.sim.partial_state import OF_CLIENT, PartlyKnownClient, PartlyKnownNetwork
 from raftviz.core.sim.settings import Settings
 from raftviz.raft.addresses import Address

@@ -21,7 +21,7 @@ from raftviz.core.recordings.json_validation import (
 )
 from raftviz.core.recordings.sites import SITES
 from raftviz.core.sim.actions.types import CHANGEABLE
-from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
+from raftviz.core.sim.links.network import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.server_settings import CLOCK_SPEEDS
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.time_display import DAY_US, TimeDisplay

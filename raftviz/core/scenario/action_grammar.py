@@ -34,8 +34,8 @@ from raftviz.core.sim.actions.action import (
 from raftviz.core.sim.actions.clients import Request
 from raftviz.core.sim.actions.targets import KIND_WORDS
 from raftviz.core.sim.actions.types import BY_WORD, CHANGEABLE, ON_SITE_BY_WORD, SetOption, Wake
-from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.decisions.decision import BY_INDEX, DECISIONS, DELETE, NO_ENTRY
+from raftviz.core.sim.links.network import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.links.sites import NO_SITES, Sites, site_text
 from raftviz.core.sim.server_settings import (

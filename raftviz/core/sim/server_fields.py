@@ -10,9 +10,8 @@ from typing import Any
 
 import attrs
 
-from raftviz.core.sim.clients.load import Load
 from raftviz.core.sim.history import Part
-from raftviz.core.sim.links.network import SettingValue
+from raftviz.core.sim.links.network import Load, SettingValue
 from raftviz.core.sim.links.sites import Sites
 from raftviz.core.sim.server_settings import setting_words
 from raftviz.core.sim.units import NEVER, in_ms, ms_words

@@ -11,8 +11,8 @@ from raftviz.core.scenario.tokens import MAX_DURATION_US, MESSAGE_KINDS, MOST_CL
 from raftviz.core.sim.actions import action as fields
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import Action, Target
-from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.decisions.decision import DECISIONS
+from raftviz.core.sim.links.network import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.links.reach import Mishap
 from raftviz.core.sim.server_settings import LONGEST_SETTING_US, SHORTEST_TIMER_US
 from raftviz.raft.messages import MESSAGE_TYPES

@@ -8,9 +8,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.network import with_quality
 from raftviz.core.sim.actions.settings import TimingAction, network_with
-from raftviz.core.sim.clients.load import NO_LOAD, Load
 from raftviz.core.sim.history import Moment
-from raftviz.core.sim.links.network import Network
+from raftviz.core.sim.links.network import NO_LOAD, Load, Network
 from raftviz.core.sim.server_settings import settings_of, timing_warning
 from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.units import US_PER_S

@@ -10,8 +10,7 @@ from raftviz.core.scenario.action_grammar import act_from_text, act_to_text
 from raftviz.core.scenario.tokens import MIN_REQUEST_INTERVAL_US
 from raftviz.core.scenario.typed_text import keyword, whole_number
 from raftviz.core.sim.actions import types as acts
-from raftviz.core.sim.clients.load import MOST_LOAD, Load
-from raftviz.core.sim.links.network import LinkQuality
+from raftviz.core.sim.links.network import MOST_LOAD, LinkQuality, Load
 from raftviz.core.sim.server_settings import ServerSettings, speed_words
 from raftviz.core.sim.units import US_PER_S, ms, span_words
 from raftviz.system.input_errors import ScriptError

@@ -12,7 +12,7 @@ from raftviz.core.scenario.typed_text import (
     range_ends,
     whole_number,
 )
-from raftviz.core.sim.clients.load import LONGEST_DEADLINE_US, MOST_LOAD
+from raftviz.core.sim.links.network import LONGEST_DEADLINE_US, MOST_LOAD
 from raftviz.core.sim.links.sites import (
     LONGEST_ROUND_TRIP_US,
     RoundTrip,
