@@ -28,8 +28,8 @@ LIMITS = {
         "maximum number of sites": ("core.sim.links.sites.MOST_SITES", ""),
         "maximum length of a site's name": ("core.sim.links.sites.LONGEST_SITE_NAME", "characters"),
         "longest round trip between two sites": ("core.sim.links.sites.LONGEST_ROUND_TRIP_US", "s"),
-        "highest load, in writes per second": ("core.sim.clients.load.MOST_LOAD", ""),
-        "longest deadline": ("core.sim.clients.load.LONGEST_DEADLINE_US", "s"),
+        "highest load, in writes per second": ("core.sim.links.network.MOST_LOAD", ""),
+        "longest deadline": ("core.sim.links.network.LONGEST_DEADLINE_US", "s"),
         "maximum number of values in a table of outcomes": (
             "tools.futures.variation.MAX_VALUES",
             "",
