@@ -28,6 +28,8 @@ class SpoilerGuard:
     """Whether a class watches the session. A slide is simulated in advance, but shows only its past."""
     level: Details = USUAL_DETAILS
     """The level of detail that the user has chosen."""
+    has_paper_words: bool = False
+    """Whether a presenter has turned on the names of RPCs and the indexes."""
     of_slide: DetailChange = NO_CHANGE
     needs: Needs = NO_NEEDS
     """What a slide adds to ``Secrecy.needs``."""
@@ -91,6 +93,8 @@ class SpoilerGuard:
         secrecy = of_slide(self.level, self.of_slide, self.needs, self.of_author)
         if self.viewpoint:
             return secrecy.seen_from(self.viewpoint)
+        if self.has_paper_words:
+            secrecy = secrecy.with_paper_words
         if self.is_slide and not secrecy.hides_later_events:
             return secrecy.known_until()
         return secrecy

@@ -9,7 +9,7 @@ from raftviz.raft.sentences import Idea, Ideas
 Detail = Literal[
     "other_servers", "roles", "timers", "heartbeats", "bugs", "log_checks",
     "terms", "votes", "commits", "voted_for", "commit_index", "indexes", "disks", "sessions",
-    "snapshots", "majorities", "values", "memory",
+    "snapshots", "majorities", "values", "memory", "rpc_names",
 ]  # fmt: skip
 """The name of a detail. Lessons and slides store these names."""
 
@@ -34,6 +34,7 @@ DETAIL_TITLES: dict[Detail, str] = {
     "sessions": "Command serial numbers",
     "snapshots": "Snapshot contents",
     "majorities": "Majorities",
+    "rpc_names": "RPC names",
 }
 
 BASIC_DETAILS: Details = frozenset(
@@ -46,16 +47,19 @@ USUAL_DETAILS: Details = BASIC_DETAILS | {"terms", "votes", "commits", "values"}
 
 FACT_DETAILS: Details = BASIC_DETAILS | {
     "terms", "votes", "voted_for", "commit_index", "indexes", "disks", "sessions", "snapshots",
-    "memory",
+    "memory", "rpc_names",
 }  # fmt: skip
 """The details that show what servers store and send. All others are conclusions, which a question hides."""
 
 LEVELS: tuple[Details, ...] = (
     BASIC_DETAILS,
     USUAL_DETAILS,
-    frozenset(get_args(Detail)) - {"memory"},
+    frozenset(get_args(Detail)) - {"memory", "rpc_names"},
 )
-"""The levels of detail, from the fewest details to the most. None includes “memory”, which needs much height."""
+"""The levels of detail, from the fewest details to the most. None includes “memory” or “rpc_names”, which need much room."""
+
+PAPER_DETAILS: Details = frozenset({"rpc_names", "indexes"})
+"""The paper's words, which a presenter turns on with one key. Together, they also name each commitIndex."""
 
 NAMED_LEVELS = dict(zip(("basic", "normal", "full"), LEVELS, strict=True))
 """The levels by the names that the option ``--detail`` uses."""

@@ -9,6 +9,7 @@ from itertools import takewhile
 
 import attrs
 
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.session.selection import Picked, PickedMessage, server_of
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import StagedDiagram
@@ -17,6 +18,7 @@ from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import MessageSelector, NoEffect
 from raftviz.core.sim.actions.messages import Drop
 from raftviz.core.sim.needs import Need, Needs
+from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
@@ -34,6 +36,7 @@ from raftviz.teaching.lessons.sharing.shared_run import (
     shared_step,
     sides_of,
 )
+from raftviz.teaching.slides.figure_boxes import box_at, box_markdown
 from raftviz.teaching.slides.retold_step import retold_step
 from raftviz.teaching.slides.slide_runs import SPEEDS, SlideRun
 from raftviz.teaching.slides.stop_choices import StopChoices
@@ -172,8 +175,30 @@ class PreparedSlide:
 
     @property
     def has_cluster(self) -> bool:
-        """Whether the slide shows a cluster, and not only a question."""
-        return self.run is None or self.run.lesson.has_cluster
+        """Whether the slide shows a cluster, and not only a question or Figure 2."""
+        return not self.shows_only_figure and (self.run is None or self.run.lesson.has_cluster)
+
+    @property
+    def shows_only_figure(self) -> bool:
+        """Whether boxes of Figure 2 take the place of a cluster."""
+        return self.slide_run is not None and not self.slide_run.has_run
+
+    def figure_at(self, stop: Stop) -> str:
+        """Return the name of the box of Figure 2 that the plan asks for at a stop, or an empty text."""
+        if self.shows_only_figure:
+            return stop.name
+        return self.slide_run.figure if self.slide_run else ""
+
+    def _figure_passages(self) -> list[str]:
+        """Return each box of Figure 2 that the stops show, once. They come after the slide's question."""
+        boxes = []
+        for stop in filter(self.figure_at, self.stops):
+            cursor = self.session.second_cursor()
+            cursor.restore_cursor(stop.cursor)
+            moment = attrs.evolve(cursor.moment, secrecy=NO_SECRETS)
+            box = box_at(moment, shown_caption(cursor, cursor.told_moment), self.figure_at(stop))
+            boxes.append(box_markdown(box))
+        return [*dict.fromkeys(boxes)]
 
     @property
     def shows_cluster(self) -> bool:
@@ -355,7 +380,7 @@ class PreparedSlide:
         guard = self.session.spoilers
         secrecy = of_slide(guard.level, guard.of_slide, guard.needs)
         secrecy = without_answers(secrecy, (prediction.question for prediction in questions))
-        passages = tuple(self._passages(prediction, names))
+        passages = (*self._passages(prediction, names), *self._figure_passages())
         shared = SharedRun(title, stretches, passages, shows_notes=False, secrecy=secrecy)
         return attrs.evolve(
             shared, has_cluster=self.has_cluster, diagrams=tuple(self._diagram_cues(end))

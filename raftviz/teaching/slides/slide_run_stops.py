@@ -17,6 +17,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.running.step_progress import Answer, StepProgress
 from raftviz.teaching.lessons.sharing.shared_run import Prediction, sides_of
 from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.figure_boxes import BOXES, SENTENCES, WHOLE
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.slides.slide_diagrams import stage_diagrams
 from raftviz.teaching.slides.slide_runs import SlideRun, later_bookmarks
@@ -39,10 +40,10 @@ def prepare_slide_run(slide: Slide, slide_run: SlideRun) -> PreparedSlide:
     choices = read_choices(slide.stops)
     for side in sides_of(session):
         side.spoilers = session.spoilers
-    marked = bookmark_stops(session)
+    marked = bookmark_stops(session) if slide_run.has_run else _figure_stops(slide_run)
     if slide.stops and choices.only_bookmarks and not marked:
         raise slide.stops.error("the run has no bookmarks after the start of the slide")
-    stops = marked if choices.only_bookmarks else _event_stops(slide_run)
+    stops = marked if choices.only_bookmarks or not slide_run.has_run else _event_stops(slide_run)
     prepared = PreparedSlide(session, choices, None, slide_run)
     names = [stop.name for stop in marked]
     prepared.unknown_stops += unknown_stops(slide.stops, names, r"[\d.]+ms|start|question|answer")
@@ -78,6 +79,15 @@ def prepare_slide_run(slide: Slide, slide_run: SlideRun) -> PreparedSlide:
     prepared.add(stops)
     stage_diagrams(prepared)
     return prepared
+
+
+def _figure_stops(slide_run: SlideRun) -> list[Stop]:
+    """Return a stop for each box of a slide that has only Figure 2. A microsecond tells them apart."""
+    names = BOXES if slide_run.figure == WHOLE else (slide_run.figure,)
+    return [
+        Stop(attrs.evolve(slide_run.start, time_us=at), name=name, sentence=SENTENCES[name])
+        for at, name in enumerate(names)
+    ]
 
 
 def _before_vote(session: Session, stop: Stop, asked: Cursor) -> Stop:

@@ -63,6 +63,7 @@ from raftviz.teaching.slides.class_plan import (
     RUNS,
     SLIDE_RUN_DIRECTIVES,
 )
+from raftviz.teaching.slides.figure_boxes import BOXES, RUNNING, WHOLE
 from raftviz.teaching.slides.slide_run_decisions import predicted_decision
 from raftviz.teaching.slides.stop_choices import stop_name
 from raftviz.teaching.slides.story_steps import STEP_NAME
@@ -80,6 +81,7 @@ SETTINGS = (
     "hide",
     "picture",
     "labels",
+    "figure",
     "ask",
     *DIAGRAM_SETTINGS,
     "diagram_at",
@@ -90,6 +92,9 @@ SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
 
 PICTURES = ("stage", "logs", "figure")
 """The values of the setting ``picture``. A figure shows only the terms of the entries, like the paper."""
+
+FIGURES = (RUNNING, *BOXES, WHOLE)
+"""The values of the setting ``figure``."""
 
 LONGEST_US = 10 * US_PER_S
 """How long a slide waits for the condition ``until``. This much of a recording is stored after a moment."""
@@ -130,6 +135,10 @@ class SlideRun:
     """Each stop selects the first of these messages that is in flight."""
     noted: tuple[Bookmark | BranchLabel, ...] = ()
     """The bookmarks and branches with their private notes, which ``session`` doesn't have."""
+    figure: str = ""
+    """The box of Figure 2 that the slide shows: one of ``FIGURES``, or an empty text."""
+    has_run: bool = True
+    """Whether the plan gives a run. Otherwise, the slide has only Figure 2."""
 
 
 def question_in(directives: Sequence[Directive]) -> Directive | None:
@@ -169,6 +178,8 @@ def reading_slide_run(
     named = {directive.name: directive for directive in directives}
     moment = named.get("moment") or Directive("moment", "", [], directives[0].line)
     settings = moment.settings(SETTINGS)
+    if figure_alone := _without_run(directives, moment):
+        return figure_alone
     session = yield from _opening(directives, moment, folder)
     session.narration = Narration()  # A slide has the teacher's sentences and stops.
     noted = _take_notes(session)
@@ -215,7 +226,6 @@ def reading_slide_run(
     selected = None if messages else _picked(moment, text, at)
     selected = selected if has_servers_of(selected, session.moment.servers) else None
     panels = _panels(moment, *settings.get("panels", ("", 0)))
-    comparison = session.compared, session.is_right
     labels = tuple(map(str.strip, settings.get("labels", ("", 0))[0].split(",")))
     looks = picture_of([moment]), labels if any(labels) else ()
     asks_at_stop = settings.get("ask", ("", 0))[0] not in (
@@ -230,13 +240,36 @@ def reading_slide_run(
         keyword(play),
         panels,
         selected,
-        comparison,
+        (session.compared, session.is_right),
         *looks,
         asks_at_stop,
         _diagram(session, moment, start),
         messages,
         noted,
+        _figure(moment),
     )
+
+
+def _without_run(directives: Sequence[Directive], moment: Directive) -> SlideRun | None:
+    """If a slide has nothing but the name of a box of Figure 2, return an empty run for it."""
+    figure, settings = _figure(moment), moment.settings(SETTINGS)
+    if figure not in ("", RUNNING) and len(directives) == len(settings) == 1:
+        empty = Session.of_settings(Settings())
+        return SlideRun(empty, empty.cursor, empty.cursor, figure=figure, has_run=False)
+    if figure == WHOLE:
+        alone = (
+            "“figure: all” fills the slide. Delete its other settings, its run, and its question"
+        )
+        raise moment.error(alone, settings["figure"][1])
+    return None
+
+
+def _figure(moment: Directive) -> str:
+    text, at = moment.settings(SETTINGS).get("figure", ("no", 0))
+    names = {name.replace("_", ""): name for name in FIGURES} | {"no": ""}
+    if (name := names.get(re.sub(r"[ _-]|rpc$", "", text.lower()))) is None:
+        raise moment.error(f"“figure” must be one of these: {', '.join(FIGURES)}", at)
+    return name
 
 
 def _check_names(directives: Sequence[Directive]) -> None:

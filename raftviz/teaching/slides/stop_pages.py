@@ -11,6 +11,7 @@ from itertools import chain
 import attrs
 from msgspec.structs import replace
 
+from raftviz.core.explain.captions.caption import shown_caption
 from raftviz.core.explain.events.subject import NO_SUBJECT, SentenceSubject
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.units import NEVER
@@ -41,6 +42,7 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.slider_texts import result_text
 from raftviz.teaching.slides import page_topics
+from raftviz.teaching.slides.figure_boxes import BOXES, ShownBox, box_at, hides_figure
 from raftviz.teaching.slides.page_topics import PageTopic
 from raftviz.teaching.slides.prepared_slide import ExportedPicture, PreparedSlide, Stop
 from raftviz.teaching.slides.slide_pictures import ExportedSlide
@@ -72,6 +74,8 @@ class StopPage:
     """The teacher's own picture, which fills the page or stands beside a question."""
     result: StudyResult | None = None
     """The run of sliders, whose timeline is the picture."""
+    box: ShownBox | None = None
+    """The box of Figure 2, beside the picture or in its place."""
 
     @property
     def topics(self) -> PageTopic:
@@ -144,7 +148,7 @@ def pages_by_stop(
             session.compared.seek(session.compared.simulate_until(session.time_us))
         sides = shown_page(session) if slide.has_cluster else ()
         page = StopPage(title, sides, slide.picture, columns=columns, labels=slide.labels)
-        page = attrs.evolve(page, image=slide.image)
+        page = attrs.evolve(page, image=slide.image, box=_box(slide, stop))
         own: list[StopPage] = []
         # If the first stop with an answer is removed, the next stop of a slide run shows this answer.
         is_kept = stop.name not in slide.choices.removed or slide.text is not None
@@ -166,6 +170,16 @@ def pages_by_stop(
         found.append((stop, own or [page]))
         yield
     return found
+
+
+def _box(slide: PreparedSlide, stop: Stop) -> ShownBox | None:
+    """Return the box of Figure 2 for the stop at which the session is."""
+    session, name = slide.session, slide.figure_at(stop)
+    if slide.shows_only_figure:
+        return ShownBox(BOXES[name])
+    if not name or hides_figure(session.moment):
+        return None
+    return box_at(session.moment, shown_caption(session, session.told_moment), name)
 
 
 def _with_sentence(

@@ -17,7 +17,7 @@ from raftviz.ui.base.session.arrangement import (
 )
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import tool_button
-from raftviz.ui.base.widgets.layouts import column_layout
+from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP, PlaceFrame
 
 _LEAST_COLUMN_WIDTH = 240
@@ -81,8 +81,9 @@ class Places(QWidget):
         self.column.setObjectName("side-column")
         self.column.setMinimumWidth(_LEAST_COLUMN_WIDTH)
         self._left_layout = column_layout(self._left, (self.beside_column, 1), margins=0)
-        self._layout = column_layout(self, (self.across, 1), play_bar)
-        for layout in (self._layout, self._left_layout):
+        self._row = row_layout(None, (self.across, 1), margins=0)
+        self._layout = column_layout(self, (self._row, 1), play_bar)
+        for layout in (self._layout, self._row, self._left_layout):
             layout.setSpacing(GAP)
         self.stage_frame = PlaceFrame("", {"cluster": stage}, self.beside_column, margin=8)
         self._reserved = QSpacerItem(0, 0)
@@ -110,6 +111,10 @@ class Places(QWidget):
     def add_footer(self, footer: QWidget) -> None:
         """Show a widget below all frames."""
         self._layout.addWidget(footer)
+
+    def add_aside(self, aside: QWidget) -> None:
+        """Show a widget to the right of all frames."""
+        self._row.addWidget(aside)
 
     def frame_of(self, panel: str) -> PlaceFrame:
         """Return the frame that contains the panel with this id."""

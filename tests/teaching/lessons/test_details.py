@@ -32,7 +32,7 @@ def slide_with(settings: str):
 
 
 def test_each_detail_has_a_title():
-    assert DETAIL_TITLES.keys() == FULL | {"memory"}
+    assert DETAIL_TITLES.keys() == FULL | {"memory", "rpc_names"}
 
 
 @pytest.mark.parametrize(

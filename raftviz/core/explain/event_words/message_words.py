@@ -60,6 +60,8 @@ class MessageWords(msgspec.Struct, frozen=True, gc=False):
     """Why the sender says no, if this is known and no secret."""
     hides_commands: bool = False
     """Whether the token omits the commands of its entries, because no card shows them either."""
+    is_named: bool = False
+    """Whether ``label`` is the name of an RPC, which the token keeps even on a small ring."""
 
     @property
     def fields(self) -> tuple[str, ...]:

@@ -8,7 +8,14 @@ from enum import IntEnum
 
 import attrs
 
-from raftviz.core.sim.details import FACT_DETAILS, LEVELS, USUAL_DETAILS, Detail, Details
+from raftviz.core.sim.details import (
+    FACT_DETAILS,
+    LEVELS,
+    PAPER_DETAILS,
+    USUAL_DETAILS,
+    Detail,
+    Details,
+)
 from raftviz.core.sim.needs import NO_NEEDS, NeedKind, Needs, spaced, subjects
 from raftviz.core.sim.units import NEVER
 from raftviz.raft.sentences import Ideas
@@ -472,6 +479,18 @@ class Secrecy:
         return attrs.evolve(
             self, details=self.details | {"terms"}, withheld=self.withheld - {"terms"}
         )
+
+    @property
+    def with_paper_words(self) -> "Secrecy":
+        """This secrecy with the names of RPCs and the indexes, unless a question or an author hides them."""
+        if self.hides_conclusions or self.hides_reasoning:
+            return self
+        return attrs.evolve(self, details=self.details | (PAPER_DETAILS - self.withheld))
+
+    @property
+    def with_roles_and_terms(self) -> "Secrecy":
+        """This secrecy for a box of Figure 2, which names them even if a class hasn't met them yet."""
+        return attrs.evolve(self, untaught=frozenset(), withheld=self.withheld - {"terms", "roles"})
 
 
 NO_SECRETS = Secrecy()

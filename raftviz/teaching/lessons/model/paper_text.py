@@ -35,11 +35,12 @@ def rules_on_paper(step: LessonStep) -> tuple[Prose, ...]:
     lines: list[str] = []
     for chapter in CHAPTERS:
         if rules := [rule.for_beginners for rule in chapter.rules if rule.id in step.rule_ids]:
-            lines += "", f"*{chapter.title}*", "", *map(_item, rules)
+            lines += "", f"*{chapter.title}*", "", *map(rule_item, rules)
     return (Prose(step.line, "\n".join((rules_heading(step.rule_ids), *lines))),) if lines else ()
 
 
-def _item(rule: Rule) -> str:
+def rule_item(rule: Rule) -> str:
+    """Return a line of Figure 2 as an item of a Markdown list."""
     title = f"Step {rule.number}: {rule.title}" if rule.number else rule.title
     return " ".join((f"- **{title}.**", *rule.paragraphs()))
 

@@ -82,6 +82,7 @@ class SessionController(SessionSelector):
         self.comparing = SecondBranch(self, self.refresh)
         self.edits = SessionEdits(self, self.comparing, self.refresh)
         self.level = session.spoilers.level
+        self.has_paper_words = False
         """The level of detail that the option ``--detail`` has chosen. It applies to each session that the window shows."""
         self._covered: tuple[Session, Cursor, Picked | None] | None = None
         """During ``show_aside``: the open session, its position and its selection."""
@@ -130,6 +131,7 @@ class SessionController(SessionSelector):
         beside = self.comparing.beside
         for cursor in beside.cursors if beside else (self.session,):
             cursor.spoilers.level = self.level
+            cursor.spoilers.has_paper_words = self.has_paper_words
         self.comparing.follow()
         self._update_views()
 
@@ -207,6 +209,7 @@ class SessionController(SessionSelector):
         self.session.on_edit = lambda _: None
         self.session, self.marked_stall = session, None
         session.spoilers.level = self.level
+        session.spoilers.has_paper_words = self.has_paper_words
         if self._chosen_speed is not None:
             session.playback.speed = self._chosen_speed
         self.edits.start_over()

@@ -240,6 +240,7 @@ QPushButton[link="true"] { color: $muted; background: transparent; border-color:
 QPushButton[inline="true"] { color: $accent; padding-left: 0; }
 QPushButton#why-selected { padding: 0 2px; border-width: 2px; }
 QPushButton#all-lessons { padding-left: 0; }
+QPushButton[link="true"]:checked { color: $text; background: $accent_soft; }
 QPushButton[link="true"]:hover { color: $accent; }
 QPushButton[link="true"]:disabled { color: $faint; }
 QPushButton[link="true"]:focus { border: 2px solid $accent; padding: 5px 4px; }

@@ -29,7 +29,7 @@ from raftviz.ui.base.widgets.labels import READING_SCALE
 CHANGED = "changed"
 
 _SIDE_PX, _LEAST_PX = 8, 40
-_MARKER = "#FFC400"
+MARKER = "#FFC400"
 """The color of a highlighter pen."""
 
 _STEPS: dict[int, int] = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}
@@ -210,7 +210,7 @@ class LineButton(QAbstractButton):
         theme, gutter = self.theme, self._text.gutter
         fill = "" if self.values is None else theme.accent_soft
         if self.mark:
-            fill = blend(theme.surface, _MARKER, 0.12 if theme.dark else 0.2)
+            fill = blend(theme.surface, MARKER, 0.12 if theme.dark else 0.2)
         with QPainter(self) as painter:
             self._text.paint(painter, theme, fill, theme.text if self.is_deciding else "")
             painter.setPen(QColor(theme.text if self._rule.number else theme.muted))

@@ -11,6 +11,7 @@ from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.shell.window_parts import WindowParts
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.switches import SWITCHES, SwitchButton
 
 _SCALE = 1.5
 """The buttons are as large as the sentence above them."""
@@ -28,7 +29,9 @@ class DemoBar(FlowRow):
     def __init__(self, window: WindowParts) -> None:
         context, actions = window.context, window.context.actions
         buttons = {command: _button(command, actions[command]) for command in _COMMANDS}
-        super().__init__(*buttons.values(), spacing=4)
+        switches = {id_: SwitchButton(id_, actions[id_]) for id_ in SWITCHES}
+        super().__init__(*buttons.values(), *switches.values(), spacing=4)
+        self.switches = switches
         self.buttons, self._window, self._context = buttons, window, context
         self._plans, self._lessons = context.get(ClassPlans), context.get(LessonController)
         for command, button in buttons.items():

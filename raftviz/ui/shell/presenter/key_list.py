@@ -10,6 +10,9 @@ _OF_TALK = (
     "present-next",
     "present-back",
     "play",
+    "figure-box",
+    "paper-words",
+    "pen",
     "blank",
     "spotlight",
     "speaker-note",
@@ -18,8 +21,6 @@ _OF_TALK = (
     "present",
 )
 _OF_SLIDES = ("next-part", "what-if", "add-slide", "swap-screens")
-
-_PEN = "Drag on empty space to draw. The ink clears at the next stop, or when you press Esc."
 
 _OF_BAR = (
     ("Tab", "Select the next item", "Select the next server, message, client, entry or network link."),
@@ -34,7 +35,6 @@ def talk_shortcuts(commands: Iterable[WindowCommand], *, has_slides: bool) -> li
     """Return the keys that a teacher needs in front of a class."""
     by_id = {command.id: command for command in commands}
     rows = [attrs.evolve(by_id[name], group="Presenting") for name in _OF_TALK]
-    rows.append(WindowCommand("pen", "Draw with the mouse", "Presenting", (), _PEN, lambda _: None))
     if has_slides:
         rows += (attrs.evolve(by_id[name], group="Slides") for name in _OF_SLIDES)
         rows += (

@@ -28,6 +28,7 @@ from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
 
 if TYPE_CHECKING:
+    from raftviz.ui.shell.presenter.paper_words import PaperWords
     from raftviz.ui.shell.presenter.pen import Pen
     from raftviz.ui.teaching.slides.console import Console
 
@@ -75,6 +76,8 @@ class PresenterMode(QObject):
         self.title_card = TitleCard(window)
         self.prompt = KeyPrompt(window)
         self.pen: Pen | None = None
+        self._paper_words: PaperWords | None = None
+        self._plans.opened.connect(lambda: self.paper_words)  # A slide can show only Figure 2.
         StrayKeys(window, window.context.arrangement)
         self.console: Console | None = None
         """The window on the teacher's screen, while a class plan is shown on two screens."""
@@ -96,6 +99,14 @@ class PresenterMode(QObject):
         assert isinstance(application, QGuiApplication)
         for plugged in (application.screenAdded, application.screenRemoved):
             plugged.connect(self._screens_changed)
+
+    @property
+    def paper_words(self) -> "PaperWords":
+        """What shows Figure 2 and the paper's names. It's created when it's first needed."""
+        from raftviz.ui.shell.presenter.paper_words import PaperWords
+
+        self._paper_words = self._paper_words or PaperWords(self._window)
+        return self._paper_words
 
     def forward(self) -> None:
         """Go to the next important event, or to the next slide. Stop at an open question.

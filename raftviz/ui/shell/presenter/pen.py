@@ -59,6 +59,8 @@ class Pen(Overlay):
         self._stroke: QPainterPath | None = None
         """The stroke that follows the mouse."""
         self._is_clicking = False
+        self.is_held = False
+        """Whether a drag also draws on servers, messages and entries."""
         window.windowHandle().installEventFilter(self)
         for signal in (
             controller.state_changed,
@@ -82,7 +84,21 @@ class Pen(Overlay):
             show and (show.number, show.player.stop, show.picture, show.is_at_end),
         )
 
+    def toggle_held(self) -> None:
+        """Pick the pen up, or put it down and erase the ink."""
+        self.is_held = not self.is_held
+        if self.is_held:
+            self._window.setCursor(Qt.CursorShape.CrossCursor)
+            mode = Mode("Put the pen down", lambda: self.is_held, self.toggle_held)
+            self._window.context.modes.enter(mode, has_hint=True)
+        else:
+            self._window.unsetCursor()
+            self._erase()
+        self._window.context.update_actions()
+
     def _follow(self) -> None:
+        if self.is_held and not self._plans.is_presenting:
+            self.toggle_held()
         if self.strokes and self._place != self._inked_place:
             self._erase()
 
@@ -128,6 +144,8 @@ class Pen(Overlay):
         if QApplication.activePopupWidget() or isinstance(widget, BlankScreen):
             return False
         while widget is not None:
+            if self.is_held and isinstance(widget, ClusterCanvas | LogsView):
+                return True
             if isinstance(widget, ClusterCanvas):
                 return not widget.pointer.takes_drag(widget.mapFrom(self._window, at))
             if isinstance(widget, LogsView):

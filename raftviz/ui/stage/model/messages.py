@@ -14,6 +14,7 @@ from raftviz.core.explain.event_words.message_words import (
     stage_words,
 )
 from raftviz.core.explain.events.subject import SentenceSubject
+from raftviz.core.explain.trace.values import span
 from raftviz.core.sim.events import Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -106,6 +107,7 @@ def message_state(
             name = state.moment.naming.name(flight.source if shape == "vote" else flight.target)
             if len(name) <= _LONGEST_CANDIDATE:
                 words = replace(words, long_label=label.format(name))
+        words = _named(words, flight, state) if "rpc_names" in state.details else words
         is_tagged = has_terms and has_tag(state, flight, receiver)
     sent = flight.caught if isinstance(flight, HeldFlight) else flight
     link, start, scale = (flight.source, flight.target), 0.0, 1.0
@@ -124,9 +126,9 @@ def message_state(
         if words:
             words = replace(words, entries=tuple(replace(it, term=1) for it in words.entries))
     since = flight.since_us if flight.since_us >= 0 else flight.sent_us
-    span = flight.arrives_us - since
-    rate = (1.0 - flight.progress) / span if span > 0 and not is_held else 0.0
-    motion = since, scale * ((flight.progress if span > 0 else 1.0) - start), scale * rate
+    left_us = flight.arrives_us - since
+    rate = (1.0 - flight.progress) / left_us if left_us > 0 and not is_held else 0.0
+    motion = since, scale * ((flight.progress if left_us > 0 else 1.0) - start), scale * rate
     last_part = 1.0 if sent.lost_us is None else scale * sent.position(sent.lost_us)
     return MessageState(
         flight.id,
@@ -141,6 +143,17 @@ def message_state(
         has_passed,
         last_part,
     )
+
+
+def _named(words: MessageWords, flight: Flight, state: StageState) -> MessageWords:
+    """Return the words of a message. A server's request gets its RPC's name, such as “AppendEntries #3”."""
+    is_rpc = flight.source > 0 and shape_of(flight.message) in REQUESTS
+    if not is_rpc or (words.is_routine and "heartbeats" not in state.details):
+        return words
+    label = message_name(flight.message)
+    if words.entries:
+        label += f" {span(words.entries[0].index, words.entries[-1].index)}"
+    return replace(words, label=label, long_label="", entries=(), is_routine=False, is_named=True)
 
 
 def _is_torn(state: StageState, source: Address, target: Address) -> bool:

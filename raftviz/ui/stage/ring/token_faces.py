@@ -241,6 +241,8 @@ def _fitting_face(
     area: SideArea | None,
 ) -> MessageFace:
     """Return the token for which a ring has room. Long words could cross the tear or cover a tally."""
+    if words.is_named:
+        return token_face(shape, term, words, token_font(plan))
     is_narrow = area is not None and len(area.servers) == 1
     # A short curve along the edge of the ring crosses no other one, so a “no” on it needs no name.
     is_clear = shape in REFUSALS and min(link) > 0 and link[1] in neighbors(plan, link[0])

@@ -13,6 +13,7 @@ from PySide6.QtCore import QPointF, QRectF, QSize, QSizeF, Qt
 from PySide6.QtGui import QColor, QFont, QImage, QPainter, QPixmap
 
 from raftviz.system.atomic_write import write_atomically
+from raftviz.teaching.slides.figure_boxes import ShownBox
 from raftviz.teaching.slides.prepared_slide import ExportedPicture
 from raftviz.teaching.slides.stop_pages import StopPage
 from raftviz.ui.base.qt.pdf_pages import PdfPages
@@ -31,6 +32,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import StageFrame, still_frame
 from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
 from raftviz.ui.stage.ring.shape_painter import paint_diagram
+from raftviz.ui.teaching.export.figure_box_painter import BOX_SHARE, box_document, paint_box
 from raftviz.ui.teaching.export.figure_painter import paint_figure_and_texts
 from raftviz.ui.teaching.export.slide_text_column import TextColumn, TextPart
 from raftviz.ui.teaching.lessons.handouts.slider_pictures import timeline_picture
@@ -65,18 +67,20 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         texts.paint(painter, area.adjusted(width + _GAP, 0, 0, 0), 33)
     elif page.image:
         _paint_image(painter, whole, page.image)
-    elif not (page.sides or page.result or texts.parts):
+    elif not (page.sides or page.result or page.box or texts.parts):
         title.paint(painter, area.adjusted(80, 0, -80, 0), 52)
     else:
         title.paint(painter, QRectF(area.x(), area.y(), area.width(), _TITLE), 38)
         body = area.adjusted(0, _TITLE + 8, 0, 0)
+        if page.box:
+            body = _paint_box(painter, body, page.box, theme, is_alone=not page.sides)
         if page.result:
             high = _LEAST_STAGE * body.height()
             above = QRectF(body.x(), body.y(), body.width(), high)
             _paint_image(painter, above, timeline_picture(page.result, theme))
             texts.paint(painter, body.adjusted(0, high + 8, 0, 0), 30)
         elif not page.sides:
-            texts.paint(painter, body.adjusted(0, 0, -80, -40), 38)
+            texts.paint(painter, body if page.box else body.adjusted(0, 0, -80, -40), 38)
         elif len(page.sides) > 1:
             _comparison(painter, body, page, texts)
         elif page.has_diagram:
@@ -87,6 +91,21 @@ def _paint_page(painter: QPainter, size: QSize, page: StopPage, theme: Theme) ->
         else:
             _stage_and_texts(painter, body, page, texts)
     painter.restore()
+
+
+def _paint_box(
+    painter: QPainter, body: QRectF, box: ShownBox, theme: Theme, *, is_alone: bool
+) -> QRectF:
+    """Paint a box of Figure 2, and return the room that's left: beside it, or below it for a sentence."""
+    area, rest = QRectF(body), QRectF(body)
+    if is_alone:
+        area.setHeight(body.height() - _TITLE)
+        rest.setTop(area.bottom() + 8)
+    else:
+        area.setLeft(body.right() - BOX_SHARE * body.width())
+        rest.setRight(area.left() - _GAP)
+    paint_box(painter, area, box_document(box, area, theme), theme)
+    return rest
 
 
 def _paint_image(painter: QPainter, area: QRectF, image: ExportedPicture) -> None:
@@ -115,7 +134,9 @@ def _stage_and_texts(painter: QPainter, area: QRectF, page: StopPage, texts: Tex
         picture = QRectF(area.x(), area.y(), _BESIDE_TEXTS * area.width(), area.height())
         _paint_rows(painter, picture, frame, theme, has_ring=False)
     elif not (page.shows_logs or frame.state.is_whiteboard):
-        picture = QRectF(area.x() - 20, area.y(), _RING_WIDTH, area.height())
+        picture = QRectF(
+            area.x() - 20, area.y(), min(_RING_WIDTH, _BESIDE_TEXTS * area.width()), area.height()
+        )
         _paint_ring(painter, picture, frame, theme)
     else:
         high = max(area.height() - texts.height(area.width(), 27) - 8, _LEAST_STAGE * area.height())

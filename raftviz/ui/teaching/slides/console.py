@@ -26,12 +26,13 @@ from raftviz.ui.teaching.lessons.polls.widgets import PollForm
 from raftviz.ui.teaching.slides.console_stage import ACTIONS, ConsoleStage
 from raftviz.ui.teaching.slides.picture_view import PictureView
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.switches import SWITCHES
 from raftviz.ui.teaching.slides.talk_texts import PLAYS_STORY, forward_text, progress_text
 from raftviz.ui.teaching.slides.what_if.bar import WhatIfBar
 
 _COMMANDS = (
     "present-next", "present-back", "present", "next-part", "blank", "spotlight", "poll",
-    "leave-mode", "swap-screens", "add-slide", "what-if", "keys", "speaker-note",
+    "leave-mode", "swap-screens", "add-slide", "what-if", "keys", "speaker-note", *SWITCHES,
 )  # fmt: skip
 """The commands whose shortcuts also work on the teacher's screen."""
 

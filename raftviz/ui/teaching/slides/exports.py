@@ -91,7 +91,7 @@ def ask_for_stops(context: AppContext, plans: ClassPlans, row: int | None = None
             save_painted(context, "PDF file", export, path)
 
         has_images = any(page.image for page in pages)
-        if has_images or any(page.sides or page.result for page in pages):
+        if has_images or any(page.sides or page.result or page.box for page in pages):
             # The plan can have the name of the teacher's own PDF file.
             name = file_name_for(title) + ("-with-raftviz.pdf" if has_images else ".pdf")
             logs = [page.without_ring for page in pages]

@@ -29,6 +29,7 @@ class _StepKey(NamedTuple):
 
     number: int
     level: Details
+    has_paper_words: bool
 
 
 class ReservedRooms:
@@ -53,8 +54,8 @@ class ReservedRooms:
 
     def finding(self) -> Generator[None, None, ReservedRoom | None]:
         """Return the current step's room, or None if a changed file prevents this. Yields after each stop."""
-        run = self.slide.run
-        step = _StepKey(run.number if run else 0, self.slide.session.spoilers.level)
+        run, guard = self.slide.run, self.slide.session.spoilers
+        step = _StepKey(run.number if run else 0, guard.level, guard.has_paper_words)
         if step not in self._rooms:
             room = yield from self._measuring(step)
             # Another call may have finished meanwhile, and the stage may already be using its room.
@@ -71,7 +72,7 @@ class ReservedRooms:
             # A slide with a rehearsal already returns the rehearsal's stops.
             stops = (slide if slide.rehearsal else visited).stops_of_step(step.number)
             for stop in _sample(stops):
-                frames.append(self._visit(visited, stop, step.level))
+                frames.append(self._visit(visited, stop, step))
                 needs |= slide.needs_at(stop)
                 yield
         if not frames:
@@ -80,11 +81,12 @@ class ReservedRooms:
         contents = slide_contents(frames, needs, selected)
         return reserve_room(contents, has_ring=slide.picture != "logs")
 
-    def _visit(self, slide: PreparedSlide, stop: Stop, level: Details) -> StageFrame:
+    def _visit(self, slide: PreparedSlide, stop: Stop, step: _StepKey) -> StageFrame:
         """Return what the stage shows at a stop. A slide without a question needn't move for this."""
         slide.session.spoilers.is_slide = True
         if slide is self._movable:
-            slide.session.spoilers.level = level
+            slide.session.spoilers.level = step.level
+            slide.session.spoilers.has_paper_words = step.has_paper_words
             slide.restore(stop)
         return _frame_at(slide.session, stop.cursor)
 

@@ -200,6 +200,7 @@ IN_PLANS = {
                 "until: any_leader",
                 "picture: figure",
                 "labels: a, b",
+                "figure: leaders",
                 "diagram: start",
                 "diagram_at: start",
             ),

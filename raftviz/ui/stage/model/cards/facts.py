@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from raftviz.core.explain.findings.relevance import agreeing_servers, are_members_settled
+from raftviz.core.sim.details import PAPER_DETAILS
 from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import Network
@@ -43,7 +44,8 @@ def facts_of(state: StageState, host: Host, commit_index: int | None = None) -> 
 
 
 def _shows_commit_index(state: StageState) -> bool:
-    return state.details >= {"memory", "commit_index"} or state.kept.has(("commit_index",))
+    is_shown = state.details >= {"memory", "commit_index"} or state.details >= PAPER_DETAILS
+    return is_shown or state.kept.has(("commit_index",))
 
 
 def _stored_vote(state: StageState, host: Host) -> str:

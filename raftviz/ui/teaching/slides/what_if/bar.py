@@ -25,6 +25,7 @@ from raftviz.ui.panels.compare.controller import CompareController
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.switches import SWITCHES, SwitchButton
 from raftviz.ui.teaching.slides.what_if.action_offers import CRASH, action_offers, crash_offer
 from raftviz.ui.teaching.slides.what_if.another_rule import another_rule, usual_rules
 from raftviz.ui.teaching.slides.what_if.button_line import ButtonLine, DigitButton
@@ -107,7 +108,10 @@ class WhatIfBar(QWidget):
         self.digits = [DigitButton(place + 1) for place in range(DIGITS)]
         for place, button in enumerate(self.digits):
             button.clicked.connect(lambda _=False, place=place: pointer.choose(place))
-        self.line = ButtonLine(self.heading, *self.digits, *self.buttons.values())
+        self.switches = {id_: SwitchButton(id_, context.actions[id_]) for id_ in SWITCHES}
+        self.line = ButtonLine(
+            self.heading, *self.digits, *self.buttons.values(), *self.switches.values()
+        )
         self._modes = context.modes
         self.choices: ChoiceCard | None = None
         """While the teacher chooses a story, these buttons replace the others."""
@@ -127,6 +131,7 @@ class WhatIfBar(QWidget):
         for signal in (
             detours.changed,
             pointer.changed,
+            show.slide_shown,
             context.controller.state_changed,
             context.controller.playback_changed,
         ):
@@ -355,10 +360,16 @@ class WhatIfBar(QWidget):
             self.buttons[topic].setChecked(topic in detours.revealed)
         self.buttons["clock"].setText("Pause" if detours.is_going_on else "Play")
         placed.update((self.buttons[name], is_shown) for name, is_shown in self._tools().items())
+        if self._has_switches():
+            placed.update(dict.fromkeys(self.switches.values(), True))
         self.line.show_parts(placed)
         if heading and heading != before and self.isVisible():
             names = (button.accessibleName() for button in self.digits if button.isVisible())
             announce(self, ", ".join((heading, *names)))
+
+    def _has_switches(self) -> bool:
+        """Return whether the line has room for them. The actions of a selection need all of it."""
+        return self._context.get(ClassPlans).is_presenting and not self._pointer.is_active
 
     def _tools(self) -> dict[str, bool]:
         """Return the buttons that have a place after the actions, and whether each is visible."""

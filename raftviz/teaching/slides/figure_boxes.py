@@ -1,0 +1,125 @@
+"""Choose the box of Figure 2 that a slide shows, and the lines in it that a server just ran.
+
+*Rules for Servers* is too long for a projector, so each of its headings counts as a box.
+"""
+
+from collections.abc import Mapping
+
+import attrs
+
+from raftviz.core.explain.captions.caption import Caption
+from raftviz.core.explain.trace.hidden_lines import hides_trace
+from raftviz.core.explain.trace.line import Mark, TraceLine
+from raftviz.core.explain.trace.step_trace import step_trace
+from raftviz.core.reference.rulebook import CHAPTER_OF, CHAPTERS, RULES, Chapter, FigureBox
+from raftviz.core.sim.history import Moment
+from raftviz.raft.server import Candidate, Leader
+from raftviz.teaching.lessons.model.paper_text import rule_item
+
+Chapters = tuple[Chapter, ...]
+
+
+def _chapters(box: FigureBox) -> Chapters:
+    return tuple(chapter for chapter in CHAPTERS if chapter.box is box)
+
+
+_ALL_SERVERS, _FOLLOWERS, _CANDIDATES, _LEADERS = _chapters(FigureBox.SERVERS)
+
+BOXES: Mapping[str, Chapters] = {
+    "state": _chapters(FigureBox.STATE),
+    "append_entries": _chapters(FigureBox.APPEND_ENTRIES),
+    "request_vote": _chapters(FigureBox.REQUEST_VOTE),
+    "all_servers": (_ALL_SERVERS,),
+    "followers": (_FOLLOWERS,),
+    "candidates": (_CANDIDATES,),
+    "leaders": (_LEADERS,),
+}
+"""The boxes, by the names that a plan uses."""
+
+RUNNING, WHOLE = "yes", "all"
+"""The other values of the setting ``figure``: the box that's running at each stop, and each box in turn."""
+
+SENTENCES: Mapping[str, str] = {
+    "state": "What each server stores, on disk and in memory.",
+    "append_entries": "A leader sends AppendEntries to replicate entries, and as its heartbeat.",
+    "request_vote": "A candidate sends RequestVote to collect votes.",
+    "all_servers": "These rules apply to every server, whatever its role.",
+    "followers": "A follower only responds, until its timer runs out.",
+    "candidates": "A candidate wins, follows the winner, or tries again.",
+    "leaders": "A leader appends commands, replicates them, and decides what's committed.",
+}
+"""What a slide without a cluster says below each box."""
+
+
+@attrs.frozen
+class ShownBox:
+    """A box, and the ``lines`` that a server just ran. ``status`` names the server."""
+
+    chapters: Chapters
+    status: str = ""
+    lines: Mapping[str, str] = attrs.field(factory=dict)
+    """This run's values, by the id of the rule."""
+    deciding: str = ""
+
+    @property
+    def title(self) -> str:
+        """The title bar."""
+        return f"Figure 2: {self.chapters[0].box}"
+
+
+def hides_figure(moment: Moment) -> bool:
+    """Return whether Raft's rules could answer an open question, even without marks."""
+    secrecy = moment.secrecy
+    is_about_rules = (
+        secrecy.hides_reasoning or secrecy.hides_rafts_rules or secrecy.hides_changed_rules
+    )
+    return secrecy.hides_conclusions or secrecy.hides_cards or is_about_rules
+
+
+def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int = 0) -> ShownBox:
+    """Return the box with this name, or else the one whose line decided the step that the caption tells."""
+    moment = attrs.evolve(moment, secrecy=moment.secrecy.with_roles_and_terms)
+    told = moment.count - 1 if caption.event is None else caption.event
+    trace = step_trace(moment, told, caption.wave, selected)
+    group = trace.groups[trace.main_group] if trace else ()
+    ran = [line for line in group if line.rule and (line.mark is not Mark.IDLE or line.change)]
+    deciding = trace.deciding if trace and trace.deciding in ran else None
+    candidates = (_box_of(line) for line in (deciding, *ran) if line)
+    chapters = BOXES.get(name) or next(filter(None, candidates), None) or _box_of_roles(moment)
+    if deciding and name == RUNNING and not _box_of(deciding):
+        chapters += (Chapter(FigureBox.BEYOND, FigureBox.BEYOND, (RULES[deciding.rule],)),)
+    ids = {rule.id for chapter in chapters for rule in chapter.rules}
+    lines = {
+        line.rule: _values(line, moment) for line in (*ran, deciding) if line and line.rule in ids
+    }
+    if trace is None or not lines:
+        return ShownBox(chapters, "" if hides_trace(moment) else "Nothing to mark in this step.")
+    status = f"{moment.naming.name(trace.server)} just ran the marked lines."
+    return ShownBox(chapters, status, lines, deciding.rule if deciding else "")
+
+
+def _box_of(line: TraceLine) -> Chapters | None:
+    return next((box for box in BOXES.values() if CHAPTER_OF[line.rule] in box), None)
+
+
+def _box_of_roles(moment: Moment) -> Chapters:
+    """Return the rules that will probably run next."""
+    roles = {type(host.server.role) for host in moment.state.hosts.values() if host.is_up}
+    if Candidate in roles:
+        return (_CANDIDATES,)
+    return (_LEADERS,) if Leader in roles else (_FOLLOWERS,)
+
+
+def _values(line: TraceLine, moment: Moment) -> str:
+    """Return what a line compared and set. The picture shows the messages."""
+    values = attrs.evolve(line, messages=[]).summary(moment.naming)
+    return f"Changed: {line.change}. {values}" if line.change else values
+
+
+def box_markdown(box: ShownBox) -> str:
+    """Return all lines of a box for a handout or a web page."""
+    parts = [f"**{box.title}**"]
+    for chapter in (chapter for chapter in box.chapters if chapter.box is not FigureBox.BEYOND):
+        items = (rule_item(rule.for_beginners) for rule in chapter.rules)
+        parts += f"*{chapter.heading}*", "\n".join(items)
+    return "\n\n".join(parts)
