@@ -29,7 +29,8 @@ def fields_sign(
         return None
     boxes = (*taken, *(sign.box for sign in messages))
     curves = frozenset(sign.curve for sign in messages)
-    return _placed(plan, lines, (signs[0].x, signs[0].y), boxes, curves)
+    others = tuple((sign.x, sign.y) for sign in messages if sign.id not in named)
+    return _placed(plan, lines, (signs[0].x, signs[0].y), others, boxes, curves)
 
 
 def _gaps(room: float, length: float, token: float) -> list[tuple[int, float]]:
@@ -43,12 +44,14 @@ def _placed(
     plan: RingLayout,
     lines: tuple[str, ...],
     token: tuple[float, float],
+    others: tuple[tuple[float, float], ...],
     taken: tuple[Box, ...],
     curves: frozenset[LinkCurve],
 ) -> FieldsSign | None:
     """Return the free box for these lines that is nearest to a token, or None if no place is free.
 
-    Prefer a box whose line to the token crosses no server.
+    Prefer a box whose line to the token crosses no server, and of those, one that can't be mistaken for
+    the label of one of the ``others``.
     """
     font = token_font(plan)
     wide = max(text_width(line, font) for line in lines) + 0.5 * font
@@ -56,8 +59,8 @@ def _placed(
     across, down = _gaps(plan.width, wide, token[0]), _gaps(plan.height, high, token[1])
     corners = sorted((hypot(dx, dy), x, y) for x, dx in across for y, dy in down)
     points = [point for curve in curves for point in curve.points(16)]
-    best = None
-    for _, x, y in corners:
+    nearest = uncrossed = None
+    for distance, x, y in corners:
         box = Box(x, y, wide, high)
         room = box.grown(_GAP, _GAP)
         if any(map(room.touches, taken)) or not plan.is_free(room):
@@ -67,6 +70,8 @@ def _placed(
         sign = FieldsSign(lines, box, token, font)
         line = LineSegment(*token, *sign.anchor)
         if all(line.distance(*plan.center(server)) > plan.radius for server in plan.servers):
-            return sign
-        best = best or sign
-    return best
+            if all(distance <= hypot(*box.distances(*other)) for other in others):
+                return sign
+            uncrossed = uncrossed or sign
+        nearest = nearest or sign
+    return uncrossed or nearest

@@ -1,5 +1,7 @@
 """The tokens of messages: what they say, and what stands beside them."""
 
+from math import hypot
+
 import attrs
 import pytest
 from msgspec.structs import replace
@@ -149,6 +151,15 @@ def test_a_request_between_the_two_highlighted_servers_shows_its_fields():
     )
     (sign,) = (sign for sign in shown.tokens if sign.trajectory.look.target == 3)
     assert shown.fields.token == (sign.x, sign.y)
+
+
+@pytest.mark.parametrize("receiver", [2, 3, 4, 5])
+def test_the_fields_of_a_message_are_nearer_to_it_than_to_any_other(receiver):
+    seen = played("cluster 5 seed=1\nserver S1 term=1 log=1\ntimeout S1\nrun 6ms").world
+    (sign,) = (sign for sign in picture(seen).tokens if sign.trajectory.look.target == receiver)
+    shown = picture(seen, marks=Marks(selected=sign.picked))
+    nearest = min(shown.tokens, key=lambda it: hypot(*shown.fields.box.distances(it.x, it.y)))
+    assert nearest.id == sign.id
 
 
 def test_a_lost_message_leaves_a_cross_while_the_sentence_is_about_it():
