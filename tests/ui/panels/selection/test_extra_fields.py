@@ -1,5 +1,7 @@
 """Wherever a message's fields are listed, those that Figure 2 doesn't have are marked."""
 
+import pytest
+
 from raftviz.core.reference.rulebook.differences import EXTRA_MARK
 from raftviz.core.session.selection import PickedMessage
 from raftviz.core.session.session import Session
@@ -11,6 +13,8 @@ from raftviz.ui.panels.selection.inspection import EXTRA_FOOTNOTE
 from raftviz.ui.panels.selection.model import inspect
 from raftviz.ui.teaching.lessons.handouts.handout_blocks import message_contents
 from raftviz.ui.teaching.slides.what_if.message_fields import field_cells
+from tests.core.sim.worlds import played
+from tests.ui.worlds import now
 
 
 def first_flight(kind: type) -> tuple[Moment, Flight]:
@@ -36,6 +40,16 @@ def test_selection_stars_only_the_extra_fields() -> None:
 def test_a_slide_explains_its_star() -> None:
     cells = field_cells(*first_flight(AppendEntriesResponse))
     assert cells[-2:] == [("matchIndex*", "1"), (EXTRA_FOOTNOTE, "")]
+
+
+@pytest.mark.parametrize(("skip_terms", "hints"), [("on", ["conflictIndex*"]), ("off", [])])
+def test_a_slide_shows_a_rejections_hint_only_if_leaders_follow_it(skip_terms, hints) -> None:
+    start = f"cluster 3 seed=1 skip_terms={skip_terms}\nserver S1 term=1 log=1\ntimeout S1"
+    moment = now(played(f"{start}\nuntil in_flight(AppendEntriesResponse) == 1").world)
+    flights = moment.state.flights.values()
+    (rejection,) = (it for it in flights if isinstance(it.message, AppendEntriesResponse))
+    titles = [title for title, _ in field_cells(moment, rejection)]
+    assert [title for title in titles if title.startswith("conflict")] == hints
 
 
 def test_a_handout_explains_its_star() -> None:

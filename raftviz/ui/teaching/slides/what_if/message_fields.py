@@ -18,6 +18,9 @@ from raftviz.ui.panels.selection.model import inspect
 
 _MOST_LETTERS = 28
 
+_SKIPPING_HINTS = ("conflict_index", "conflict_term")
+"""A leader that steps back one entry at a time doesn't go where these fields say, so they'd mislead a class."""
+
 
 def field_cells(moment: Moment, flight: Flight) -> list[tuple[str, str]]:
     """Return a message's name and route, and then the name and value of each field that the class may see."""
@@ -31,6 +34,8 @@ def field_cells(moment: Moment, flight: Flight) -> list[tuple[str, str]]:
         text = str(row.text)
         is_hidden_term = row.name.endswith("term") and not secrecy.shows_terms
         if not row.comes_first or text == NO_VALUE or is_hidden_term:
+            continue
+        if row.name in _SKIPPING_HINTS and not moment.history.settings.options.skip_terms:
             continue
         has_extra |= row.name in EXTRA_FIELDS
         if row.title == EXTRA_FOOTNOTE and not has_extra:
