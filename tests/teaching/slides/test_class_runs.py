@@ -25,12 +25,18 @@ CLAIMS = {
     },
     "AppendEntries": {
         "request": 'copies("book Bob") == 3 and requests_with_entries(S5) == 1',
-        "response": 'copies("book Bob") == 5 and S1.commit_index == 2 and S5.commit_index == 2',
+        "response": 'copies("book Bob") == 5 and S1.last_applied == 2 and S5.last_applied == 2',
     },
     "A booking succeeds": {
         "entry": 'copies("book Ann") == 1 and in_flight(AppendEntries) == 4',
         "copies": 'copies("book Ann") == 5 and not committed("book Ann")',
-        "ticket": 'received("seat 1")',
+        "ticket": 'received("seat 1") and value(S4, "seat 1") == "Ann" and S1.last_applied == 0',
+    },
+    "What survives a crash": {
+        "saved": "S1.last_applied == 2",
+        "crash": "crashed(S1)",
+        "restart": "S1.last_log_index == 2 and S1.commit_index == 0 and S1.last_applied == 0",
+        "rebuilt": 'S1.commit_index == 2 and value(S1, "seat 2") == "Bob"',
     },
     "How many copies are enough?": {"majority": 'copies("book Bob") == 3 and received("seat 2")'},
     "A second candidate": {"refused": "leader == S4 and S5.term == 2 and votes(S5) == 2"},
@@ -45,16 +51,12 @@ CLAIMS = {
         "rejection": "next_index(S4) == 4 and in_flight(AppendEntriesResponse) >= 2",
         "second request": "next_index(S4) == 3 and requests_with_entries(S4) == 1",
         "repaired": 'copies("book Dan") == 5 and copies("book Cy") == 0 and waiting == 2',
+        "matching": "match_index(S4) == 3 and match_index(S5) == 3",
     },
     "Backup: nextIndex and matchIndex": {
         "request": "next_index(S4) == 4 and match_index(S1) == 0",
         "second request": "next_index(S4) == 3 and match_index(S1) == 3",
         "acknowledged": "match_index(S4) == 3 and match_index(S5) == 3",
-    },
-    "Summary: Four rules": {"elect": 'committed("book Eve") and waiting == 0'},
-    "Backup: Followers find out what's committed": {
-        "leader knows": "S1.commit_index == 6 and S2.commit_index == 5",
-        "all know": "logs_agree and S5.commit_index == 6",
     },
     "Backup: A split vote": {
         "split vote": "votes(S2) == 2 and votes(S5) == 2",

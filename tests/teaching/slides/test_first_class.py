@@ -6,6 +6,8 @@ from itertools import pairwise
 import pytest
 
 from raftviz.core.session.selection import PickedMessage
+from raftviz.teaching.slides.figure_boxes import BOXES
+from raftviz.teaching.slides.stop_choices import read_choices
 from tests.teaching.slides.prepared_slides import prepared
 from tests.teaching.slides.ready_classes import CLASSES, slides_of, titled
 
@@ -13,7 +15,13 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 REPLAY = "Backup: A split vote"
 
-STORY = [slide for slide in slides_of(CLASSES[0])[1:] if slide.stops and slide.title != REPLAY]
+ENDING = "Figure 2: Raft on one page"
+
+STORY = [
+    slide
+    for slide in slides_of(CLASSES[0])[1:]
+    if slide.stops and slide.title not in (REPLAY, ENDING)
+]
 
 
 def servers_at(slide, branch, count):
@@ -65,8 +73,18 @@ def test_the_timeouts_in_a_sentence_are_those_of_the_timers(title):
     assert said == drawn != []
 
 
-def test_nothing_happens_during_the_summary():
-    assert len({stop.cursor.count for stop in prepared(titled("Summary: Four rules")).stops}) == 1
+def test_the_class_ends_on_every_box_of_figure_2():
+    *_, last = (slide for slide in slides_of(CLASSES[0]) if slide.minutes)
+    slide = prepared(last)
+    assert [*map(slide.figure_at, slide.stops)] == [*BOXES]
+
+
+@pytest.mark.parametrize(
+    "name", ["state machine", "currentTerm", "votedFor", "prevLogTerm", "nextIndex", "Log Matching"]
+)
+def test_a_caption_has_the_papers_name_before_the_figure(name):
+    slides = (slide for slide in STORY if slide.minutes)
+    assert any(name in text for it in slides for text in read_choices(it.stops).sentences.values())
 
 
 @pytest.mark.parametrize("slide", STORY, ids=lambda slide: slide.title)

@@ -243,8 +243,11 @@ def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
 def test_no_slide_draws_the_indexes_that_it_does_not_explain():
     slides = (slide for slide in slides_of(*CLASSES[:2]) if slide.stops)
     drawn = [it for it in slides if "indexes" in prepared(it).session.moment.secrecy.details]
-    assert [slide.title for slide in drawn] == ["Backup: nextIndex and matchIndex"]
-    assert "(nextIndex)" in prepared(drawn[0]).stops[0].sentence
+    assert [slide.title for slide in drawn] == [
+        "The leader repairs the logs", "Backup: nextIndex and matchIndex",
+    ]  # fmt: skip
+    for slide in drawn:
+        assert re.search(r"\(nextIndex\).*\(matchIndex\)", prepared(slide).stops[0].sentence)
 
 
 def test_a_slide_withholds_the_indexes_that_a_played_move_would_add():

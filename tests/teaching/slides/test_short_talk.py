@@ -12,7 +12,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
 CLAIMS = {
     "entry": 'copies("book Ann") == 1 and waiting == 1',
-    "committed": 'received("seat 1") and S2.commit_index == 0',
+    "committed": 'received("seat 1") and copies("book Ann") == 3 and S2.commit_index == 0',
     "applied": "S2.last_applied == 1 and S5.last_applied == 1",
     "crash": "crashed(S1) and candidates == 0",
     "candidate": 'S4.role == "candidate" and S4.term == 2 and in_flight(RequestVote) == 4',
@@ -22,6 +22,7 @@ CLAIMS = {
     "two leaders": 'S2.role == "leader" and S2.term == 3 and S4.role == "leader"',
     "one commit": 'received("seat 2") and committed("book Cy") and not committed("book Bob")',
     "conflict": "leaders == 2 and not logs_agree",
+    "rejected": 'S4.role == "leader" and in_flight(AppendEntriesResponse) == 4',
     "step down": 'S4.role == "follower" and S4.term == 3 and copies("book Bob") == 2',
     "repaired": 'logs_agree and copies("book Bob") == 0',
     "retry": 'received("seat 3") and waiting == 0',
@@ -52,3 +53,7 @@ def test_each_sentence_is_true_at_its_stop() -> None:
             if parse_condition(CLAIMS[stop.name], 5, 1, 1).holds(state):
                 true.add(stop.name)
     assert true == {*CLAIMS}
+
+
+def test_nothing_happens_during_the_summary() -> None:
+    assert len({stop.cursor.count for stop in prepared(slides_of(SHORT_TALK)[-1]).stops}) == 1

@@ -298,9 +298,9 @@ class TestIncludedPlans:
         assert ticket.face.words
         assert not ticket.box.contains(leader.x, leader.y + leader.face.crown_y)
 
-    def test_the_summary_ends_with_all_four_rules(self, person: Person) -> None:
-        stops = present_slide(person, "Summary: Four rules", -1).shown.stops
-        assert [stop.sentence in projected(person) for stop in stops] == [True] * 4
+    def test_the_summary_ends_with_all_its_rules(self, person: Person) -> None:
+        stops = present(person, "raft-in-ten-minutes", 4, -1).shown.stops
+        assert [stop.sentence in projected(person) for stop in stops] == [True] * 3
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_what_if_tells_a_harm_without_the_name_of_its_property(self, person: Person) -> None:
@@ -370,7 +370,7 @@ class TestIncludedPlans:
         }
 
     @pytest.mark.parametrize(
-        ("slide", "poll"), [("Backup: A follower comes back", 0), ("Who can become the leader?", 1)]
+        ("slide", "poll"), [("Backup: A follower comes back", 0), ("Who can become the leader?", 0)]
     )
     @pytest.mark.usefixtures("discards_window")
     def test_each_move_after_a_wrong_vote_suits_a_hall(

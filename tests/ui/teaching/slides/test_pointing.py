@@ -84,7 +84,7 @@ def test_raft_goes_on_until_the_bar_says_that_nothing_happens(person: Person, sh
 
 
 def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
-    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
+    detours = present_slide(person, "How many copies are enough?", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     with minimized(person.window):
@@ -94,7 +94,7 @@ def test_a_whiteboard_waits_in_a_minimized_window(person: Person) -> None:
 
 
 def test_space_lets_raft_go_on_by_itself_on_a_whiteboard(person: Person) -> None:
-    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
+    detours = present_slide(person, "How many copies are enough?", -1).detours
     take(person, 0, "Crash leader")
     click_remote(person, "Space")
     for _ in range(10):
@@ -165,7 +165,7 @@ def test_a_clicked_message_can_be_dropped(person: Person, tmp_path) -> None:
     assert person.state.flights[ticket.id].lost_why == "dropped"
 
 
-@pytest.mark.parametrize("slide", ["An election", "Backup: Followers find out what's committed"])
+@pytest.mark.parametrize("slide", ["An election", "How many copies are enough?"])
 def test_space_goes_on_while_a_write_is_on_its_way(person: Person, slide) -> None:
     detours = present_slide(person, slide, -1).detours
     take(person, leader_of(person.state.hosts).id, "Write")
@@ -181,7 +181,7 @@ def test_a_click_chooses_a_server_that_the_bar_lists(person: Person) -> None:
 
 
 def test_a_click_stops_a_story_at_the_picture_of_its_sentence(person: Person) -> None:
-    detours = present_slide(person, "Backup: Followers find out what's committed", -1).detours
+    detours = present_slide(person, "How many copies are enough?", -1).detours
     detours.offer_actions()
     click_remote(person, "4", "1")
     run = detours.story.run
