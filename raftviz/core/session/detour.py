@@ -62,7 +62,7 @@ class Detour(Session):
             self.use_world(World.at(self.history, self.branch, time_us=moment.time_us))
             self.restore_cursor(Cursor(self.branch, moment.count, moment.time_us))
             self._prepare([Hold(selector_of(flight)) for flight in _waiting_flights(moment)])
-        self._of_slide = moment.secrecy.in_detour
+        self._of_slide = moment.secrecy.without_paper_words.in_detour
         self.origin, self._start = origin, self.cursor
         self._waiting = [flight.id for flight in _waiting_flights(moment)]
         self.mishaps = _later_mishaps(moment)

@@ -72,6 +72,8 @@ class Secrecy:
     withheld_by_step: Details = frozenset()
     introduced: Details = frozenset()
     spoiling: Details = frozenset()
+    paper_words: Details = frozenset()
+    """Those of the details that only the presenter's key has added."""
     needs: Needs = NO_NEEDS
     case_end: int = NEVER
     is_resolving: bool = False
@@ -485,7 +487,13 @@ class Secrecy:
         """This secrecy with the names of RPCs and the indexes, unless a question or an author hides them."""
         if self.hides_conclusions or self.hides_reasoning:
             return self
-        return attrs.evolve(self, details=self.details | (PAPER_DETAILS - self.withheld))
+        added = PAPER_DETAILS - self.withheld - self.details
+        return attrs.evolve(self, details=self.details | added, paper_words=added)
+
+    @property
+    def without_paper_words(self) -> "Secrecy":
+        """This secrecy as it was before ``with_paper_words``."""
+        return attrs.evolve(self.without(self.paper_words), paper_words=frozenset())
 
     @property
     def with_roles_and_terms(self) -> "Secrecy":

@@ -71,5 +71,5 @@ def of_beginner(untaught: Ideas) -> Secrecy:
 
 def of_story(home: Secrecy, details: Details | None = None) -> Secrecy:
     """Return the secrecy of a story beside a run. It has no question, but hides what the author hides."""
-    shown = home.details if details is None else details
+    shown = home.without_paper_words.details if details is None else details
     return Secrecy(details=shown, withheld=home.withheld, untaught=home.untaught)

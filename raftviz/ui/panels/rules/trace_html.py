@@ -58,7 +58,7 @@ def trace_html(trace: StepTrace, moment: Moment, place_px: int, opened: Containe
             parts.append(f'<p><a href="{at}" class="set">▸ {escape(_brief(group, naming))}</a></p>')
     if trace.state:
         parts.append(
-            f"<p>{escape(naming.name(trace.server))} now has {_unbroken(trace.state)}.</p>"
+            f"<p>{escape(naming.name(trace.server))} now has {unbroken_html(trace.state)}.</p>"
         )
     has_extra = any(field.is_extra for line in shown for it in line.messages for field in it.fields)
     link = f'<a href="{DIFFERENCES}" class="set">How this cluster differs from Figure 2</a>'
@@ -116,7 +116,7 @@ def _values(line: TraceLine, naming: Naming) -> Iterator[str]:
         tone = _MARK_CLASSES.get(line.mark)
         mark = f'<b class="{tone}">{line.mark.value}</b> ' if tone else ""
         yield mark + escape(line.check)
-    sets = (f'<span class="set">{_unbroken(text)}</span>' for text in line.assignments(naming))
+    sets = (f'<span class="set">{unbroken_html(text)}</span>' for text in line.assignments(naming))
     if effects := [*filter(None, [escape(line.deed), ", ".join(sets)])]:
         yield (" " if line.deed.endswith(".") else "; ").join(effects)
     named, others = line.named_messages
@@ -128,10 +128,11 @@ def _values(line: TraceLine, naming: Naming) -> Iterator[str]:
 
 
 def _message(message: TracedMessage, naming: Naming) -> str:
-    fields = (_unbroken(field.text) for field in message.fields)
+    fields = (unbroken_html(field.text) for field in message.fields)
     heading = "" if message.is_received else escape(message.heading(naming))
     return ": ".join(filter(None, (heading, ", ".join(fields))))
 
 
-def _unbroken(assignment: str) -> str:
+def unbroken_html(assignment: str) -> str:
+    """Return a text as HTML that doesn't wrap at an equals sign."""
     return escape(assignment).replace(" = ", "&nbsp;=&nbsp;")

@@ -3,6 +3,7 @@
 A crowded ring has no room for words. Its messages get none, which saves most of the work.
 """
 
+import re
 from typing import NamedTuple
 
 import msgspec
@@ -146,11 +147,14 @@ def message_state(
 
 
 def _named(words: MessageWords, flight: Flight, state: StageState) -> MessageWords:
-    """Return the words of a message. A server's request gets its RPC's name, such as “AppendEntries #3”."""
+    """Return the words of a message. A server's request gets its RPC's name, such as “AppendEntries #3”.
+
+    The name takes two lines, because a wide token would cover its neighbors.
+    """
     is_rpc = flight.source > 0 and shape_of(flight.message) in REQUESTS
     if not is_rpc or (words.is_routine and "heartbeats" not in state.details):
         return words
-    label = message_name(flight.message)
+    label = re.sub(r"(?<=[a-z])(?=[A-Z])", "\n", message_name(flight.message), count=1)
     if words.entries:
         label += f" {span(words.entries[0].index, words.entries[-1].index)}"
     return replace(words, label=label, long_label="", entries=(), is_routine=False, is_named=True)

@@ -68,7 +68,7 @@ class MessageFace(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     @property
     def words(self) -> str:
         """All that the token says, in one line."""
-        parts = _SIGNS[self.mark], self.text, *(tile.text for tile in self.tiles)
+        parts = _SIGNS[self.mark], self.text.replace("\n", ""), *(tile.text for tile in self.tiles)
         return " ".join(filter(None, (*parts, self.tag and f"({self.tag})")))
 
 

@@ -62,7 +62,7 @@ def _faint_colors(fill: str, theme: Theme) -> tuple[str, str]:
 
 def corner_of(face: MessageFace) -> float:
     """Return the radius of a message's corners."""
-    return 0.35 * face.font if face.tiles else face.half_h
+    return 0.35 * face.font if face.tiles or "\n" in face.text else face.half_h
 
 
 def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
@@ -93,8 +93,10 @@ def message(face: MessageFace, theme: Theme, typeface: Typeface) -> Drawing:
     if face.mark:
         yield _mark(face, left + 0.85 * font if face.text else (left + right) / 2, ink)
         left += MARK * font
-    if face.text:
-        yield typeface.around(face.text, ((left + right) / 2, 0), font, ink, bold=True)
+    lines = face.text.splitlines()
+    for at, line in enumerate(lines):
+        down = (at - (len(lines) - 1) / 2) * 1.05 * font
+        yield typeface.around(line, ((left + right) / 2, down), font, ink, bold=True)
     yield from _tiles(face, (left + right) / 2, theme, typeface)
 
 

@@ -46,6 +46,9 @@ _MOST_NAMED, _LONGEST_NAME = 2, 8
 _WIDEST_NAMED, _WIDEST_NAMED_IF_TIGHT = 0.7, 0.5
 """How much of its curve a token may cover with its commands, on a ring with long labels and on a tighter one."""
 
+_NAME_SCALE = 0.8
+"""The text size of an RPC's name, as a fraction of the usual one."""
+
 _LEAST_TRAVEL = 1.5
 """In a ring without words, a token avoids only its likeliest tally, and only if it can still move this far.
 
@@ -121,6 +124,12 @@ def token_face(
         if shape == "done" and not words.is_uncertain:
             return replace(face, mark="yes")
         return replace(face, mark="ask") if is_request else face
+    if words.is_named:
+        font *= _NAME_SCALE
+        wide = max(text_width(line, font) for line in words.label.splitlines()) + 0.7 * font
+        return MessageFace(
+            is_request, color, ceil(wide / 2), ceil(1.2 * font), font, text=words.label
+        )
     text = short_terms(words.label) if words.is_refusal_by_term else words.label
     wide, high = text_width(text, font) + (0.6 + (MARK if mark else 0)) * font, ceil(0.65 * font)
     face = MessageFace(is_request, color, max(high, ceil(wide / 2)), high, font, mark, text)

@@ -11,7 +11,7 @@ from raftviz.teaching.slides.figure_boxes import ShownBox
 from raftviz.ui.base.theme.chart_style import colored, pen
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.panels.rules.rich_buttons import MARKER, with_identifiers
-from raftviz.ui.panels.rules.trace_html import DECIDED, style_sheet
+from raftviz.ui.panels.rules.trace_html import DECIDED, style_sheet, unbroken_html
 
 LEAST_PX = 18
 """Rather than use smaller text, a box leaves out details."""
@@ -26,7 +26,7 @@ def box_document(box: ShownBox, area: QRectF, theme: Theme, zoom: float = 1.0) -
     """Return the fullest wording that fits an area, in the largest size that fits."""
     document = QTextDocument(documentMargin=1)
     document.setDefaultStyleSheet(
-        f"{style_sheet(theme)} td {{ padding: 2px 6px }}"
+        f"{style_sheet(theme)} td {{ padding: 2px 6px }} code {{ font-style: italic }}"
         f".bar {{ color: {theme.surface}; background-color: {theme.muted} }}"
         f".ran {{ background-color: {blend(theme.surface, MARKER, 0.22)} }}"
     )
@@ -71,7 +71,7 @@ def _wordings(box: ShownBox) -> Iterator[str]:
 def _html(box: ShownBox, listed: Container[str], detailed: Container[str]) -> str:
     rows = [f'<td class="bar" align="center"><b>{box.title}</b></td>']
     if box.status:
-        rows.append(f"<td><i>{escape(box.status)}</i></td>")
+        rows.append(f"<td>{escape(box.status)}</td>")
     for chapter in box.chapters:
         if rules := [rule for rule in chapter.rules if rule.id in listed]:
             rows.append(f'<td><b class="muted">{escape(chapter.heading)}</b></td>')
@@ -80,7 +80,7 @@ def _html(box: ShownBox, listed: Container[str], detailed: Container[str]) -> st
 
 
 def _line(rule: Rule, box: ShownBox, *, is_detailed: bool) -> str:
-    decides, values = rule.id == box.deciding, escape(box.lines.get(rule.id, ""))
+    decides, values = rule.id == box.deciding, unbroken_html(box.lines.get(rule.id, ""))
     title = with_identifiers(f"{rule.number}. {rule.title}" if rule.number else rule.title)
     if is_detailed:
         words = with_identifiers(" ".join(rule.for_beginners.paragraphs()))
