@@ -40,6 +40,8 @@ _MOST_NARROW_GROWTH = 1.6
 """The narrow column widens with the text only up to this factor, so that the cards can grow, too."""
 _MOST_COLUMN_SHARE = 0.4
 _PRESENTER_COLUMN_SHARE = 0.325
+_BESIDE_BOX_SHARE = 0.2
+"""Beside a box of Figure 2, the column leaves the picture almost half of the width."""
 _EDITOR_COLUMN_SHARE = 0.49
 _MOST_EDITOR_COLUMN_PX = 760
 
@@ -177,7 +179,8 @@ class PlaceSizes:
         arrangement, window_width = self._arrangement, self._window.width()
         if arrangement.situation.mode is WindowMode.PRESENTER:
             text = self._lessons.audience.slide_text
-            return (text.column_share if text else _PRESENTER_COLUMN_SHARE) * window_width
+            share = text.column_share if text else _PRESENTER_COLUMN_SHARE
+            return (_BESIDE_BOX_SHARE if self._places.has_aside else share) * window_width
         if PanelId.WRITE_RAFT in arrangement.column and not arrangement.situation.has_text:
             return min(
                 _EDITOR_COLUMN_SHARE * window_width, _MOST_EDITOR_COLUMN_PX * self.text_scale

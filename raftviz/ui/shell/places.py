@@ -81,6 +81,7 @@ class Places(QWidget):
         self.column.setObjectName("side-column")
         self.column.setMinimumWidth(_LEAST_COLUMN_WIDTH)
         self._left_layout = column_layout(self._left, (self.beside_column, 1), margins=0)
+        self._aside: QWidget | None = None
         self._row = row_layout(None, (self.across, 1), margins=0)
         self._layout = column_layout(self, (self._row, 1), play_bar)
         for layout in (self._layout, self._row, self._left_layout):
@@ -115,6 +116,12 @@ class Places(QWidget):
     def add_aside(self, aside: QWidget) -> None:
         """Show a widget to the right of all frames."""
         self._row.addWidget(aside)
+        self._aside = aside
+
+    @property
+    def has_aside(self) -> bool:
+        """Whether that widget takes room now."""
+        return self._aside is not None and not self._aside.isHidden()
 
     def frame_of(self, panel: str) -> PlaceFrame:
         """Return the frame that contains the panel with this id."""

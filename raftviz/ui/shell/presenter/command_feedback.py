@@ -24,6 +24,7 @@ from raftviz.ui.base.widgets.saved_file_buttons import SAVED
 from raftviz.ui.shell.presenter.mode import PresenterMode
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.switches import SWITCHES
 
 NO_CLUSTER = "“{}” needs a slide with a cluster."
 NO_CHANGE = "“{}” doesn't change anything on screen right now."
@@ -39,8 +40,8 @@ _RULE_COMMANDS = ("rules", "variants", "find")
 _TALK_COMMANDS = ("present", "present-next", "present-back", "leave-mode", "blank")
 """The presenter mode answers these commands itself."""
 
-_NEXT_SLIDE = "next-part"
-"""This command changes the slide or says why not, so it needs no pictures of the screen."""
+_ALWAYS_VISIBLE = ("next-part", *SWITCHES)
+"""These commands change the slide or their button, or say why not. They need no pictures of the screen."""
 
 
 class CommandFeedback(QObject):
@@ -74,7 +75,7 @@ class CommandFeedback(QObject):
             self._say(NO_CLUSTER, command.title)
         elif obstacle := obstacle_of(self._context.actions[command.id]):
             self._context.controller.show_status(obstacle)
-        elif is_watched and command.id != _NEXT_SLIDE:
+        elif is_watched and command.id not in _ALWAYS_VISIBLE:
             self._run_visibly(command)
         else:
             command.run(self._context)

@@ -140,7 +140,10 @@ class PaperWords(QObject):
         has_room = self._plans.is_presenting and (show is None or show.shows_cluster)
         is_shown = self.has_figure and has_room and not self._is_secret
         self.beside.setFixedWidth(round(BOX_SHARE * self._window.width()))
+        was_shown = self.beside.box is not None
         self.beside.show_box(self._running_box() if is_shown else None)
+        if is_shown != was_shown:
+            self._window.context.arrangement.room_changed.emit()
         if self._window.context.actions["figure-box"].isChecked() != self.has_figure:
             self._window.context.update_actions()
 

@@ -113,6 +113,8 @@ def grid_for(
     ``scroll`` has the numbers of indexes and of rows before the visible ones. If the first is None, the
     grid shows the most important indexes, first the ``asked`` ones of a question.
     """
+    if table.names_indexes:
+        room = room._replace(least=floor(_NARROW_SLIDE * room.least))
     extent, needs = table.extent, room.needs
     last = max(
         max(extent.last_index, reach) + (1 if room.has_buttons and not needs else 0),

@@ -105,6 +105,8 @@ def reserve_for_cards(tables: Sequence[LogsTable], least: CardNeeds | None = Non
         else beside,
         machine=machine,
     )
+    if whole.names_indexes and not has_tables:  # A second line would make all texts too small.
+        needs = needs._replace(lines=1, note=0)
     if least:
         needs = CardNeeds._make(map(max, needs, least))
     return ReservedCards(whole, needs)
@@ -135,6 +137,7 @@ def _whole(tables: Sequence[LogsTable]) -> LogsTable:
         ),
         has_sessions=any(table.has_sessions for table in tables),
         has_facts=any(table.has_facts for table in tables),
+        names_indexes=any(table.names_indexes for table in tables),
     )
 
 

@@ -42,7 +42,7 @@ def box_document(box: ShownBox, area: QRectF, theme: Theme, zoom: float = 1.0) -
         document.setHtml(html)
         if fits(LEAST_PX):
             break
-    next(filter(fits, range(_MOST_PX, _TINY_PX, -2)), None)
+    next(filter(fits, range(_MOST_PX, _TINY_PX, -1)), None)
     return document
 
 

@@ -29,6 +29,7 @@ from raftviz.core.explain.harms.harm import NO_HARM, Harm
 from raftviz.core.session.moves import last_move, rests
 from raftviz.core.session.selection import Picked, PickedMessage, PickedServer
 from raftviz.core.sim.committed_log import NOTHING_COMMITTED, CommittedLog
+from raftviz.core.sim.details import PAPER_DETAILS
 from raftviz.core.sim.host import Host, shown_log
 from raftviz.core.sim.links.network import NOTHING, Flight
 from raftviz.core.sim.secrecy.rules import Viewpoint
@@ -185,6 +186,8 @@ class LogsTable:
     bug_words: tuple[str, ...] = ()
     """The texts for the badge of the enabled bugs, for a picture without a ring."""
     has_facts: bool = False
+    names_indexes: bool = False
+    """Whether the paper's words are shown. Their line matters more than the size of the text."""
     """Whether this run, this step or the selection uses the first line below the logs."""
     hides_commits: bool = False
     """Whether the tiles are neutral because a question or a step hides commits."""
@@ -401,6 +404,7 @@ def logs_table(
         faults="   ·   ".join(_faults(state)),
         bug_words=state.backdrop.bug_words,
         has_facts=selects_pointers or any(row.facts for row in rows) or uses_facts(state),
+        names_indexes=details >= PAPER_DETAILS,
         committed_changes=committed_changes(moment) if has_commits else (),
         hides_commits=moment.secrecy.says_commits_hidden,
         hides_band=moment.secrecy.says_band_hidden and bool(extent.last_index),

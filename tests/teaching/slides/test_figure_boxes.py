@@ -1,0 +1,96 @@
+"""A slide can show a box of Figure 2, and so do its exports."""
+
+import pytest
+
+from raftviz.core.reference.rulebook import CHAPTERS, RULES, FigureBox
+from raftviz.core.sim.details import PAPER_DETAILS
+from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
+from raftviz.core.sim.secrecy.sources import of_story
+from raftviz.system.generators import result_of
+from raftviz.teaching.slides.class_plan import read_plan
+from raftviz.teaching.slides.figure_boxes import BOXES
+from raftviz.teaching.slides.preparation import preparing
+from raftviz.teaching.slides.prepared_slide import SlideError
+from raftviz.teaching.slides.stop_pages import pages_by_stop, stop_pages
+
+ELECTION = "scenario: new-leader\nuntil: any_leader\n"
+POLL = "```{predict} Will anyone win?\n- [x] Yes\n- [ ] No\ncheck: any_leader\n```\n"
+
+
+def slide_with(settings, question=""):
+    text = f"---\ntitle: T\n---\n- 1 min: **Slide**\n```{{moment}}\n{settings}\n```\n{question}"
+    return result_of(preparing(read_plan(text.encode()).slides[0], None, ()))
+
+
+def boxes_of(slide):
+    return [pages[0].box for _, pages in result_of(pages_by_stop("", slide))]
+
+
+def test_the_box_follows_the_line_that_decides():
+    boxes = boxes_of(slide_with(ELECTION + "figure: yes"))
+    assert (boxes[1].chapters, boxes[1].deciding) == (BOXES["candidates"], "start-election")
+    assert boxes[-1].deciding == "win"
+
+
+def test_a_stop_without_a_rule_shows_an_unmarked_box():
+    first = boxes_of(slide_with(ELECTION + "figure: yes"))[0]
+    assert (first.chapters, first.lines) == (BOXES["followers"], {})
+
+
+def test_hidden_terms_dont_hide_the_marks():
+    assert boxes_of(slide_with(ELECTION + "figure: yes\nhide: terms"))[-1].deciding == "win"
+
+
+@pytest.mark.parametrize("name", ["request_vote", "RequestVote RPC"])
+def test_a_named_box_stays_at_every_stop(name):
+    boxes = boxes_of(slide_with(f"{ELECTION}figure: {name}"))
+    assert {box.chapters for box in boxes} == {BOXES["request_vote"]}
+
+
+def test_the_box_waits_for_the_answer():
+    *earlier, last = boxes_of(slide_with(ELECTION + "figure: candidates", POLL))
+    assert earlier
+    assert not any(earlier)
+    assert last.chapters == BOXES["candidates"]
+
+
+def test_the_whole_figure_has_a_page_for_each_box():
+    pages = result_of(stop_pages("", slide_with("figure: all")))
+    shown = [chapter for page in pages for chapter in page.box.chapters]
+    assert shown == [chapter for chapter in CHAPTERS if chapter.box is not FigureBox.BEYOND]
+
+
+def test_a_web_page_and_a_handout_have_the_lines():
+    slide = slide_with("figure: all")
+    for run in (*slide.shared_runs(""), slide.printed_run("")):
+        assert RULES["entries-match"].detail in " ".join(run.texts)
+
+
+def test_on_a_page_the_box_follows_the_question():
+    (run,) = slide_with(ELECTION + "figure: candidates", POLL).shared_runs("")
+    assert [RULES["win"].title in str(passage) for passage in run.passages] == [False, True]
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ("figure: leeders", "must be one of these"),
+        (ELECTION + "figure: all", "fills the slide"),
+        ("figure: yes", "needs either"),
+    ],
+)
+def test_a_mistake_is_explained(settings, message):
+    with pytest.raises(SlideError, match=message):
+        slide_with(settings)
+
+
+def test_the_papers_words_add_nothing_to_an_open_question():
+    assert OPEN_QUESTION.with_paper_words.details.isdisjoint(PAPER_DETAILS)
+
+
+def test_the_papers_words_leave_out_what_an_author_hides():
+    assert not Secrecy(withheld=frozenset({"indexes"})).with_paper_words.shows("indexes")
+
+
+def test_a_story_doesnt_inherit_the_papers_words():
+    assert of_story(NO_SECRETS.with_paper_words).details == NO_SECRETS.details
