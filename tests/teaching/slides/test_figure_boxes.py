@@ -1,5 +1,7 @@
 """A slide can show a box of Figure 2, and so do its exports."""
 
+from textwrap import indent
+
 import pytest
 
 from raftviz.core.reference.rulebook import CHAPTERS, RULES, FigureBox
@@ -18,7 +20,8 @@ POLL = "```{predict} Will anyone win?\n- [x] Yes\n- [ ] No\ncheck: any_leader\n`
 
 
 def slide_with(settings, question=""):
-    text = f"---\ntitle: T\n---\n- 1 min: **Slide**\n```{{moment}}\n{settings}\n```\n{question}"
+    blocks = indent(f"```{{moment}}\n{settings}\n```\n{question}", "  ")
+    text = f"---\ntitle: T\n---\n- 1 min: **Slide**\n{blocks}"
     return result_of(preparing(read_plan(text.encode()).slides[0], None, ()))
 
 

@@ -113,9 +113,7 @@ def grid_for(
     ``scroll`` has the numbers of indexes and of rows before the visible ones. If the first is None, the
     grid shows the most important indexes, first the ``asked`` ones of a question.
     """
-    if table.names_indexes:
-        room = room._replace(least=floor(_NARROW_SLIDE * room.least))
-    extent, needs = table.extent, room.needs
+    room, extent, needs = _with_least_size(room, table), table.extent, room.needs
     last = max(
         max(extent.last_index, reach) + (1 if room.has_buttons and not needs else 0),
         table.used_index,
@@ -185,6 +183,11 @@ def grid_for(
     return LogGrid(
         room, shape, places, across.capacity, end + inset, note, box if machine else None
     )
+
+
+def _with_least_size(room: LogsRoom, table: LogsTable) -> LogsRoom:
+    """Allow smaller text for the line with the indexes, which would be dropped otherwise."""
+    return room._replace(least=floor(_NARROW_SLIDE * room.least)) if table.names_indexes else room
 
 
 def _card_sizes(

@@ -1,7 +1,7 @@
 """In a presentation, dragging on empty space draws. Everything else keeps its meaning."""
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
@@ -136,3 +136,16 @@ def test_the_time_slider_can_be_dragged(person, canvas):
     slider, before = person.window.play_bar.findChild(TimeSlider), person.session.time_us
     drag(slider, slider.rect().center(), QPoint(0, slider.height() // 2))
     assert (person.session.time_us < before, strokes(person)) == (True, 0)
+
+
+def test_the_held_pen_also_draws_from_a_server(person, talk):
+    talk(2)
+    press(person, "pen")
+    canvas = person.window.canvas
+    QApplication.processEvents()
+    places = (
+        QPointF(x, y) for x in range(0, canvas.width(), 9) for y in range(0, canvas.height(), 9)
+    )
+    start = next(filter(canvas.pointer.takes_drag, places)).toPoint()
+    drag(canvas, start, start + QPoint(40, 40))
+    assert strokes(person) == 1
