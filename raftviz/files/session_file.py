@@ -8,6 +8,7 @@ from raftviz.core.properties.checker import Checker
 from raftviz.core.scenario.parser import ScenarioParser
 from raftviz.core.scenario.runner import ScenarioRunner
 from raftviz.core.session.session import Session
+from raftviz.core.session.stop_marks import as_bookmarks
 from raftviz.files.export_marks import unmarked_run
 from raftviz.files.private_notes import without_notes
 from raftviz.files.scenario_files import UnreadableError, path_exists, read_text
@@ -161,7 +162,8 @@ class SessionFile:
         """The name, note and caption of each bookmark, and of each branch that has such a text."""
         labels = (branch.label for branch in self.session.history.visible)
         described = (label for label in labels if label.note or label.caption)
-        return [(it.name, it.note, it.caption) for it in self.session.bookmarks] + [
+        marks = *self.session.bookmarks, *as_bookmarks(self.session.stop_marks)
+        return [(it.name, it.note, it.caption) for it in marks] + [
             (label.name, label.note, label.caption) for label in described
         ]
 

@@ -26,7 +26,9 @@ from raftviz.core.scenario.tokens import MAX_LINE
 from raftviz.core.scenario.variant_codes import with_codes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
+from raftviz.core.session.later_actions import repeat_marks
 from raftviz.core.session.session import Session
+from raftviz.core.session.stop_marks import as_bookmarks
 from raftviz.core.session.undo import Cursor, free_name
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed
@@ -119,7 +121,8 @@ def outline_of(session: Session) -> Outline:
             start_us = line.place_at(line.start, next(forks, 0))
             line.start_us = line.parent.place_at(line.start, start_us)
         lines[branch] = line
-    marks = *session.bookmarks, *session.narration.written
+    reserved = *as_bookmarks(session.stop_marks), *repeat_marks(session)
+    marks = *session.bookmarks, *reserved, *session.narration.written
     for mark in sorted(marks, key=lambda mark: (mark.count, mark.time_us)):
         if found := _find_place(mark.place, tree, lines):
             home, _, time_us = found

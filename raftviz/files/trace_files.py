@@ -167,7 +167,8 @@ class RecordingOpening:
         title = reader.title or path.stem
         self.session = Session(reader.history, checkers[0], title)
         self.session.notice = reader.notice
-        self.session.bookmarks = tuple(Bookmark(*mark) for mark in reader.bookmarks.values())
+        for mark in reader.bookmarks.values():
+            self.session.take_bookmark(Bookmark(*mark))
         self.progress = 1.0
 
 

@@ -1,13 +1,19 @@
 """Change the branches and bookmarks of a session, so that users can undo these edits. Find bookmarks."""
 
+import re
+
 import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
 from raftviz.core.session.session import Session
+from raftviz.core.session.stop_marks import StopMark
 from raftviz.core.session.undo import Edit, EditError, checked_name, checked_note, free_name
 from raftviz.core.sim.actions.action import Action, ActionError
 from raftviz.core.sim.history import Branch, BranchLabel, Record
+
+UNTITLED_CHAPTER = re.compile(r"Chapter \d+")
+"""The name of a bookmark from ``add_chapter``."""
 
 
 def _change(session: Session, title: str, target: object, **new: object) -> None:
@@ -144,6 +150,18 @@ def change_bookmark(
     new = tuple(changed if other is bookmark else other for other in session.bookmarks)
     _change(session, f"edit bookmark “{bookmark.name}”", session, bookmarks=new)
     return changed
+
+
+def add_chapter(session: Session) -> Bookmark:
+    """Add a bookmark at the displayed time, for a chapter that has no title yet."""
+    return add_bookmark(session, free_name("Chapter 1", {mark.name for mark in session.bookmarks}))
+
+
+def change_talk(
+    session: Session, title: str, bookmarks: tuple[Bookmark, ...], marks: tuple[StopMark, ...]
+) -> None:
+    """Replace the bookmarks and the choices of stops in one edit."""
+    _change(session, title, session, bookmarks=bookmarks, stop_marks=marks)
 
 
 def delete_bookmark(session: Session, bookmark: Bookmark) -> None:

@@ -1,5 +1,7 @@
 """Find the actions and bookmarks that the user left behind by acting in the past."""
 
+from collections.abc import Iterator
+
 import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
@@ -23,6 +25,15 @@ def later_steps(session: Session) -> list[LaterStep]:
     if is_guided or not session.moment.is_free_play:
         return []
     return _steps_after(session, session.branch)
+
+
+def repeat_marks(session: Session) -> Iterator[Bookmark]:
+    """Yield the bookmarks with which a talk's file remembers the branches that have something to repeat."""
+    branches = session.history.visible if session.bookmarks and session.changed_pasts else ()
+    for number, branch in enumerate(branches, 1):
+        count = branch.original.fork + 1  # Right after the action that changed the past.
+        if count <= len(branch) and _steps_after(session, branch):
+            yield Bookmark(branch, count, branch.time_at(count), f"raftviz repeat {number}")
 
 
 def _steps_after(session: Session, branch: Branch) -> list[LaterStep]:

@@ -38,6 +38,15 @@ def nearest_speed(speed: float) -> Fraction:
 _BETWEEN_SPEEDS = [sqrt(slow * fast) for slow, fast in pairwise(SPEEDS)]
 
 
+@attrs.frozen
+class PlaybackGoal:
+    """A time at which playback pauses, the speed up to there, and what the user is told on arrival."""
+
+    time_us: int
+    speed: float
+    outcome: str
+
+
 @attrs.define
 class Playback:
     """Whether playback is running, and at which speed."""
@@ -51,6 +60,8 @@ class Playback:
     """The factor by which a slide accelerates *Auto* speed on the way to its next stop."""
     words_to_read: int = 0
     """The number of words that the window shows for the current auto-pause. They decide its length."""
+    goal: PlaybackGoal | None = None
+    """Where playback is heading, without auto-pauses. Any pause gives it up."""
 
     @property
     def current_speed(self) -> Fraction:
@@ -65,6 +76,7 @@ class Playback:
         if not self.playing:
             return 0.0
         speed = self.auto_speed * self.haste if self.speed is None else float(self.speed)
+        speed = self.goal.speed if self.goal else speed
         return min(wall_s, LONGEST_TICK_S) * US_PER_S * speed
 
     def change_speed(self, steps: int) -> None:

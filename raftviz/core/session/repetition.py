@@ -3,6 +3,8 @@
 from collections.abc import Generator, Iterator
 from contextlib import suppress
 
+import attrs
+
 from raftviz.core.scenario.action_grammar import act_phrase
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.counterparts import Counterparts
@@ -11,6 +13,7 @@ from raftviz.core.session.later_actions import later_steps
 from raftviz.core.session.leadership import working_leader
 from raftviz.core.session.moves import run_as_far_as
 from raftviz.core.session.session import Session
+from raftviz.core.session.stop_marks import StopMark
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.action import NoEffect
@@ -53,6 +56,8 @@ class Repetition:
         self._delay_us = max(0, time_us - self._steps[0].moment.time_us)
         """How much later than on the old branch the next step happens. The gaps between steps never shrink."""
         self._moved: dict[Bookmark, Bookmark] = {}
+        self._stop_marks: list[StopMark] = []
+        """Copies of the choices that belong to the repeated actions."""
         self._repeated = 0
         self.skipped: list[str] = []
         """A sentence for each action that no longer applies."""
@@ -110,6 +115,7 @@ class Repetition:
         subject = f"“{_words(meant, before)}”{when}"
         reasons = _reasons(meant, done, working_leader(world), naming)
         change = f"became “{_words(done, world.moment)}”" if reasons else ""
+        count = len(world.branch) + 1
         if not (obstacle := new.why_not(world, naming)):
             record = perform(world, new)
             assert isinstance(record.event, ActionPerformed)
@@ -120,6 +126,12 @@ class Repetition:
             self.skipped.append(f"{subject}: {obstacle}.")
             return
         self._repeated += 1
+        here = Cursor(world.branch, count, world.branch.time_at(count))
+        self._stop_marks += (
+            attrs.evolve(mark, place=here)
+            for mark in self._session.stop_marks
+            if mark.place.count == before.count + 1 and mark.bookmark().is_on(before.branch)
+        )
         if world.time_us > due_us:
             waited = ms_text(world.time_us - due_us, 0)
             self.adapted.append(f"{subject} waited {waited} ms for a leader.")
@@ -142,7 +154,7 @@ class Repetition:
         """Show the simulated branch at the displayed time, and move the bookmarks. One undo reverts both."""
         session, before = self._session, self._before
         short, shown = before.branch, self._world.branch
-        old_bookmarks = session.bookmarks
+        old_bookmarks, old_marks = session.bookmarks, session.stop_marks
         new_bookmarks = tuple(self._moved.get(bookmark, bookmark) for bookmark in old_bookmarks)
         session.use_world(self._world)
 
@@ -150,7 +162,7 @@ class Repetition:
             short.hidden, shown.hidden = True, False
             session.replacement_branches[short.number] = self._world.branch
             session.changed_pasts.discard(short.original)
-            session.bookmarks = new_bookmarks
+            session.bookmarks, session.stop_marks = new_bookmarks, (*old_marks, *self._stop_marks)
             session.restore_cursor(before)
 
         def undo() -> None:
@@ -159,7 +171,7 @@ class Repetition:
             short.hidden, shown.hidden = False, True
             del session.replacement_branches[short.number]
             session.changed_pasts.add(short.original)
-            session.bookmarks = old_bookmarks
+            session.bookmarks, session.stop_marks = old_bookmarks, old_marks
             session.restore_cursor(before)
 
         session.perform_edit("repeat later actions", redo, undo)

@@ -19,6 +19,7 @@ from raftviz.core.session.lesson_hooks import LessonHooks
 from raftviz.core.session.moves import rests
 from raftviz.core.session.narration import Narration, caption_note
 from raftviz.core.session.playback import LONGEST_TICK_S, Playback
+from raftviz.core.session.stop_marks import REPEAT_MARK, StopMark
 from raftviz.core.session.undo import Cursor, Edit, EditError, checked_name, free_name
 from raftviz.core.sim.actions.action import ActionError
 from raftviz.core.sim.actions.apply import perform
@@ -95,6 +96,9 @@ class Session(HistoryCursor):
         self.is_right = False
         """Whether the current branch is on the right side if the window compares two branches."""
         self.bookmarks: tuple[Bookmark, ...] = ()
+        self.stop_marks: tuple[StopMark, ...] = ()
+        self.is_demo = False
+        """Whether the user is preparing this run as a talk."""
         self.changed_pasts: set[Branch] = set()
         """The branches that an action in the past has opened, until they repeat the later actions."""
         self.prepared_until: Cursor | None = None
@@ -165,6 +169,7 @@ class Session(HistoryCursor):
         if player.look is not None:
             look = player.look
             session.restore_cursor(Cursor(look.branch, look.count, look.time_us))
+            session.is_demo = bool(session.bookmarks) and player.scenario.events > 0
             if player.compared is not None:
                 session.compared = session.second_cursor()
                 session.compared.switch_to_branch(player.compared)
@@ -179,9 +184,18 @@ class Session(HistoryCursor):
                 Cursor(place.branch, place.count, place.time_us)
                 for place in player.former_places.get(name, ())
             )
-            self.bookmarks += (
-                Bookmark(at.branch, at.count, at.time_us, name, mark.note, mark.caption, former),
+            self.take_bookmark(
+                Bookmark(at.branch, at.count, at.time_us, name, mark.note, mark.caption, former)
             )
+
+    def take_bookmark(self, bookmark: Bookmark) -> None:
+        """Add a bookmark of a file. Those with reserved names store something else."""
+        if mark := StopMark.of_bookmark(bookmark):
+            self.stop_marks += (mark,)
+        elif REPEAT_MARK.fullmatch(bookmark.name):
+            self.changed_pasts.add(bookmark.branch)
+        else:
+            self.bookmarks += (bookmark,)
 
     def go_to_outcomes(self) -> None:
         """If exactly two branches are visible, compare them and go to their end. Do nothing on the whiteboard."""
@@ -236,7 +250,7 @@ class Session(HistoryCursor):
     @property
     def plays_with_auto_pauses(self) -> bool:
         """Whether playback runs, and will auto-pause at each important wave."""
-        is_auto = self.playback.playing and self.playback.speed is None
+        is_auto = self.playback.playing and self.playback.speed is None and not self.playback.goal
         return is_auto and self.speed_limits[0].has_auto_pauses and not self.is_on_whiteboard
 
     @property
@@ -254,6 +268,12 @@ class Session(HistoryCursor):
         playback = self.playback
         if not playback.playing or not wall_s:
             return False
+        if goal := playback.goal:
+            self.play_to(min(goal.time_us, self._time_us + playback.elapsed_us(wall_s)))
+            if self._time_us >= goal.time_us:
+                playback.playing = False
+                self.come_to_rest()
+            return True
         if playback.speed is None:
             wall_s = min(wall_s, LONGEST_TICK_S)
             if self._stays_auto_paused(wall_s):

@@ -39,5 +39,6 @@ Read in this order:
 4. For exports, read ``stop_pages``. For polls, read ``class_question`` and ``class_vote``.
 5. From a played story to slides or a lesson: ``story_outline``, ``story_draft``, ``story``, ``story_lesson``.
    The editor is in ``ui.teaching.slides.editor``.
-6. ``chapters`` presents a run without a plan: each bookmark begins a slide.
+6. ``chapters`` presents a run without a plan: each bookmark begins a slide. ``chapter_choices`` proposes
+   its stops, and ``chapter_draft`` edits them.
 """

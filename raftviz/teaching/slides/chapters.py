@@ -7,19 +7,35 @@ from itertools import pairwise
 import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
-from raftviz.core.session.edits import bookmarks_on
+from raftviz.core.session.edits import UNTITLED_CHAPTER, bookmarks_on
 from raftviz.core.session.milestones import MilestoneKind
 from raftviz.core.session.session import Session
+from raftviz.core.session.stop_marks import StopMark
 from raftviz.core.session.undo import Cursor
+from raftviz.core.sim.actions import types as acts
+from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING
+from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.markup.markdown import as_markdown
+from raftviz.teaching.lessons.sharing.shared_run import SharedRun
+from raftviz.teaching.slides.chapter_choices import ChapterChoices
 from raftviz.teaching.slides.class_plan import Slide
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.slides.slide_runs import SlideRun
 from raftviz.teaching.slides.stop_choices import StopChoices
 from raftviz.teaching.slides.story_outline import user_actions
 from raftviz.teaching.slides.story_steps import STEP_NAME, outlining, step_sentence
+
+_TITLES: dict[type, str] = {
+    acts.Request: "A client's request",
+    acts.Crash: "A server crashes",
+    acts.Restart: "A server restarts",
+    acts.Timeout: "A timeout",
+    acts.Partition: "A partition",
+    acts.Isolate: "A server is cut off",
+    acts.Heal: "The network heals",
+}
 
 _REPAIRS = MilestoneKind.CATCH_UP, MilestoneKind.OVERWRITE
 
@@ -35,21 +51,58 @@ class TalkChapter(Slide):
     """The sentences that an author has written for this part. They replace the steps that raftviz would choose."""
     opening: str
     """The sentence at the start, or an empty text."""
+    bookmark: Bookmark
+    marks: tuple[StopMark, ...] | None
+    """The lecturer's choices on this branch, or None if the talk makes every stop."""
 
     @property
     def content(self) -> tuple[str, ...]:
         """Tells the chapters of a talk apart."""
         return self.title, f"{self.start.count} to {self.end.count}"
 
-    def preparing(self) -> Generator[None, None, PreparedSlide]:
-        """Find the stops in small steps. The run doesn't move, because it may be showing another chapter."""
-        session, start = self.session, self.start
-        later = self.captions or [*map(self._stop_after, (yield from self._finding_counts()))]
-        first = Stop(start, sentence=self.opening or step_sentence(session, start))
-        slide = PreparedSlide(session, StopChoices(), None, SlideRun(session, start, self.end))
-        stops = enumerate((first, *later), 1)
-        slide.add(attrs.evolve(stop, name=f"story step {number}") for number, stop in stops)
+    def preparing(self, shown: Session | None = None) -> Generator[None, None, PreparedSlide]:
+        """Find the stops in small steps. The run doesn't move, because it may be showing another chapter.
+
+        ``shown`` is another session with the same history, for a slide that must never move the run.
+        """
+        stops, removed = [], set[str]()
+        for number, (step, mark) in enumerate((yield from self.finding_steps()), 1):
+            sentence = (mark and mark.caption) or step.sentence
+            sentence = sentence or step_sentence(
+                self.session, step.cursor, is_brief=self.marks is not None
+            )
+            stops.append(Stop(step.cursor, name=f"story step {number}", sentence=sentence))
+            if mark and not mark.is_kept:
+                removed.add(stops[-1].name)
+        session = shown or self.session
+        choices = StopChoices(removed=frozenset(removed))
+        slide = PreparedSlide(session, choices, None, SlideRun(session, self.start, self.end))
+        slide.add(stops)
         return slide
+
+    def finding_steps(self) -> Generator[None, None, list[tuple[Stop, StopMark | None]]]:
+        """Return each possible stop with its choice. The start has none if its bookmark holds its caption."""
+        first, later, branch = (
+            Stop(self.start, sentence=self.opening),
+            self.captions,
+            self.end.branch,
+        )
+        if not later:
+            counts = yield from self._finding_counts()
+            later = tuple(Stop(Cursor(branch, count, branch.time_at(count))) for count in counts)
+        if self.marks is None:
+            return [(stop, None) for stop in (first, *later)]
+        choices = ChapterChoices(self.session, self.end, self.marks)
+        cursors = [stop.cursor for stop in later]
+        marks = (
+            map(choices.of_caption, cursors)
+            if self.captions
+            else choices.of_events(self.start, cursors)
+        )
+        opening = None
+        if self.opening != self.bookmark.caption:
+            opening = attrs.evolve(choices.of_caption(self.start), is_kept=True)
+        return [(first, opening), *zip(later, marks, strict=True)]
 
     def _finding_counts(self) -> Generator[None, None, list[int]]:
         """Return the counts of each action and its results, and of what leads to a win or a repair."""
@@ -71,13 +124,12 @@ class TalkChapter(Slide):
                 cause_of_step[step] = rejections.pop(server)
         return sorted({*counts, *cause_of_step.values()})
 
-    def _stop_after(self, count: int) -> Stop:
-        cursor = Cursor(self.end.branch, count, self.end.branch.time_at(count))
-        return Stop(cursor, sentence=step_sentence(self.session, cursor))
 
+def chapters_of(session: Session, *, proposes: bool = False) -> list[TalkChapter]:
+    """Return the chapters of the shown branch. What happens before the first one only sets up the cluster.
 
-def chapters_of(session: Session) -> list[TalkChapter]:
-    """Return the chapters of the shown branch. What happens before the first one only sets up the cluster."""
+    If the run has choices, or with ``proposes``, raftviz proposes whatever the lecturer hasn't chosen.
+    """
     branch = session.branch
     marks = [mark for mark in bookmarks_on(session, branch) if not STEP_NAME.fullmatch(mark.name)]
     if not marks:
@@ -93,6 +145,8 @@ def chapters_of(session: Session) -> list[TalkChapter]:
     starts = [Cursor(branch, mark.count, mark.time_us) for mark in marks]
     if not captions and not session.is_on_whiteboard:
         starts = [*map(_before_actions, starts, (0, *(mark.count for mark in marks)))]
+    chosen = tuple(mark for mark in session.stop_marks if mark.bookmark().is_on(branch))
+    is_edited = proposes or bool(session.stop_marks)
     chapters = []
     for mark, (start, following) in zip(marks, pairwise((*starts, end)), strict=True):
         # A caption at the next bookmark opens the next chapter.
@@ -101,16 +155,40 @@ def chapters_of(session: Session) -> list[TalkChapter]:
         opening = own.pop(0).sentence if own and own[0].cursor.count == start.count else ""
         chapter = TalkChapter(
             0,
-            mark.name,
+            _proposed_title(mark, start, following) if is_edited else mark.name,
             as_markdown(mark.note),
             session=session,
             start=start,
             end=following,
             captions=tuple(own),
             opening=opening or mark.caption,
+            bookmark=mark,
+            marks=chosen if is_edited else None,
         )
         chapters.append(chapter)
     return chapters
+
+
+def _proposed_title(mark: Bookmark, start: Cursor, end: Cursor) -> str:
+    """Name a chapter after its first action, unless the lecturer has named it."""
+    if UNTITLED_CHAPTER.fullmatch(mark.name):
+        for number in user_actions(end.branch, start.count, end.count):
+            event = end.branch[number].event
+            if isinstance(event, ActionPerformed) and type(event.act) in _TITLES:
+                return _TITLES[type(event.act)]
+    return mark.name
+
+
+def shared_talk(session: Session, title: str) -> list[SharedRun]:
+    """Return a slide of a page for each chapter, with the captions of its stops and without notes."""
+    runs, shown = [], Session(session.history, session.checker, title)
+    for chapter in chapters_of(session):
+        slide = result_of(chapter.preparing(shown))
+        sentences = {stop.name: stop.sentence for stop in slide.stops}
+        slide.choices = attrs.evolve(slide.choices, sentences=sentences)
+        slide.restore(slide.stops[0])
+        runs += slide.shared_runs(chapter.title)
+    return runs
 
 
 def whole_talk(chapters: Sequence[TalkChapter]) -> TalkChapter:

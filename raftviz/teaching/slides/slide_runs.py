@@ -513,6 +513,7 @@ def run_directives(
     """
     session = copy.copy(session)
     session.narration = Narration()  # A slide has its own sentences.
+    session.stop_marks, session.changed_pasts = (), set()
     first_us = session.time_us if since_us is None else since_us
     stretches = [_around(side, first_us, session.time_us) for side in sides_of(session)]
     is_whole = all(stretch.history.is_repeatable for stretch in stretches)

@@ -8,6 +8,7 @@ import attrs
 
 from raftviz.core.explain.captions.caption import caption_at, event_caption, state_caption
 from raftviz.core.explain.event_words.action_text import ACTION_LABEL
+from raftviz.core.explain.event_words.change_text import TIMING
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.session.bookmarks import Bookmark
@@ -126,10 +127,24 @@ def outlining(session: Session, start: Cursor, end: Cursor) -> Generator[None, N
     return found
 
 
-def step_sentence(session: Session, cursor: Cursor, *, is_before_vote: bool = False) -> str:
-    """Return what has happened in a step. Before a vote, give no reason and no conclusion."""
+def step_sentence(
+    session: Session, cursor: Cursor, *, is_before_vote: bool = False, is_brief: bool = False
+) -> str:
+    """Return what has happened in a step. Before a vote, give no reason and no conclusion.
+
+    With ``is_brief``, leave out how long a request took, and the reasons that are about no-ops.
+    """
     text = _step_text(session, slide_moment(session, cursor), is_before_vote=is_before_vote)
     phrase = as_phrase(text)
+    if is_brief and (timing := next((it for it in phrase.walk() if it.kind == TIMING), None)):
+        phrase = phrase.replaced(timing, "")
+    told = (
+        session.milestones.at(cursor.branch, cursor.count - 1)
+        if is_brief and cursor.count
+        else None
+    )
+    if told and told.kind is MilestoneKind.COMMIT and not told.entries[-1].command:
+        phrase = phrase.items[0]
     label = next((part for part in phrase.walk() if part == ACTION_LABEL), ACTION_LABEL)
     return str(phrase.replaced(label, "We "))
 

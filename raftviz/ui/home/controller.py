@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
 from raftviz.core.reference.panel_titles import PanelId
+from raftviz.core.session.edits import add_chapter
 from raftviz.core.session.session import Session
 from raftviz.core.sim.units import ms
 from raftviz.files.startup_document import FIRST_CLUSTER
@@ -54,7 +55,9 @@ STAYING = frozenset((
 All other commands leave the page, for example if the user chooses them in the command palette.
 """
 
-HOW_TO_PREPARE = "Click “Add bookmark” to start a chapter, and then act it out. When you're done, click “Present”."
+HOW_TO_PREPARE = (
+    "Act out your first chapter, for example with “Write”. Then click “Play until settled”."
+)
 
 _DEMO_START_US = ms(600)
 """By now, the first cluster has a leader, and all servers know that its no-op is committed."""
@@ -325,6 +328,8 @@ class HomeController(QObject):
         def start() -> None:
             session = Session.of_settings(FIRST_CLUSTER)
             session.advance_to(_DEMO_START_US)
+            session.is_demo = True
+            add_chapter(session)
             self._controller.open(session)
             self._controller.show_status(HOW_TO_PREPARE)
 

@@ -6,8 +6,9 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
+from raftviz.core.scenario.syntax_tree import BookmarkStatement
 from raftviz.files.document_kind import DocumentKind, is_assignment_page, kind_of_file
-from raftviz.files.scenario_files import path_exists
+from raftviz.files.scenario_files import UnreadableError, path_exists, read_scenario
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in
 from raftviz.teaching.slides.class_plan import ClassPlan, Slide, read_plan, read_plan_bytes
@@ -42,13 +43,15 @@ def teach_sheet(context: AppContext, wanted: HomeRequests) -> HomeSheet:
     card = QWidget()
     heading = heading_label("Recent files", CAPTION_PX)
     files = column_layout(card, heading, margins=(18, 4, 0, 12), spacing=3)
-    for path in _recent(context, DocumentKind.CLASS_PLAN, DocumentKind.EXAM):
+    for path in _recent(context, DocumentKind.CLASS_PLAN, DocumentKind.EXAM, DocumentKind.SCENARIO):
+        if kind_of_file(path) is DocumentKind.SCENARIO and not _is_demo(path):
+            continue
         show = partial(_open, context, wanted, path)
         button = text_button("recent", shortened(path.name), show, str(path))
         button.setProperty("accent", "true")
         files.addLayout(row_layout(None, button, None))
     if files.count() == 1:
-        files.addWidget(note_label("Your classes, assignments and exams will appear here."))
+        files.addWidget(note_label("Your classes, demos, assignments and exams will appear here."))
     files.addStretch(1)
     more = text_button(MORE, "More ›", partial(wanted.sheet.emit, MORE), ENTRANCES[MORE].about)
     more.setProperty("accent", "true")
@@ -91,6 +94,18 @@ def _own_plans(context: AppContext) -> Iterator[Tile]:
 def _recent(context: AppContext, *kinds: DocumentKind) -> list[Path]:
     paths = map(Path, filter(path_exists, context.preferences.recent))
     return [path for path in paths if kind_of_file(path) in kinds]
+
+
+def _is_demo(path: Path) -> bool:
+    """Return whether a file is a saved run with chapters, without simulating it."""
+    try:
+        scenario = read_scenario(str(path))
+    except UnreadableError:
+        return False
+    statements = (placed.statement for placed in scenario.statements)
+    return scenario.events > 0 and any(
+        isinstance(it, BookmarkStatement) and it.name for it in statements
+    )
 
 
 def _plan_in(path: Path) -> ClassPlan:

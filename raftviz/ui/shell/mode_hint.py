@@ -69,8 +69,9 @@ class ModeHint(QObject):
 
     def show_paused(self) -> None:
         """Show how to continue the playback, after the other hints. Only the first call has an effect."""
-        # A lesson plays on by itself, or its main button does.
-        if not (self._has_shown_paused or self._is_guided()):
+        # A lesson plays on by itself, or its main button does. A demo has a button, too.
+        has_button = self._window.preparation_bar.isVisible()
+        if not (self._has_shown_paused or self._is_guided() or has_button):
             self._has_shown_paused = True
             self._set_hints(*self._hints, PAUSED)
 

@@ -128,6 +128,7 @@ class WindowParts(QtWidgets.QMainWindow):
         from raftviz.ui.panels.history.repeat_offer import RepeatOffer
         from raftviz.ui.shell.panel_table import PANELS
         from raftviz.ui.shell.places import Places
+        from raftviz.ui.teaching.slides.preparation_bar import PreparationBar
 
         context = self.context
         self.panels = context.panels
@@ -145,6 +146,8 @@ class WindowParts(QtWidgets.QMainWindow):
         caption = FixedHeightContainer(self.caption_widget)
         row_layout(self.below_stage, (caption, 1), self.repeat_offer, margins=0)
         self.places.stage_frame.column.addWidget(self.below_stage)
+        self.preparation_bar = PreparationBar(context)
+        self.places.stage_frame.column.addWidget(self.preparation_bar)
         self.canvas.planner.toggled.connect(self.place_caption)
 
     def place_caption(self) -> None:

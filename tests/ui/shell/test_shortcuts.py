@@ -73,6 +73,7 @@ def test_only_these_commands_have_no_shortcut() -> None:
         *("add-server", "change-members", "finish-apply", "play-from-start", "copy-for-tutor"),
         *("compact", "fill-disk", "fail-write", "duplicate", "hold", "delay", "repeat-later"),
         *("new-demo", "compare-outcomes", "crash-a-site", "move-a-server"),
+        *("settle", "new-chapter", "edit-chapters"),
     }
 
 

@@ -59,6 +59,10 @@ def _as_overridden(wording: Wording, row: ReasonWords) -> Wording:
     )
 
 
+TIMING = "timing"
+"""The kind of the words that say how long a request took."""
+
+
 class ChangeText:
     """The words for a change, which are empty if it has none. They keep the secrets of ``moment``.
 
@@ -328,18 +332,18 @@ class ChangeText:
         if change.record.has(SESSION_LOST):
             return self.worded("")
         result = self._message.result if isinstance(self._message, ClientResponse) else None
-        template = "{me} got the response{result} to {command} after {took}."
+        template = "{me} got the response{result} to {command}{took}."
         if result == "":
-            template = "{me} got an empty response to {command} after {took}."
+            template = "{me} got an empty response to {command}{took}."
         if result and ticket_holder(text, result):
             template = (
-                "{me} got a ticket{whose} ({seat}) after {took}."
+                "{me} got a ticket{whose} ({seat}){took}."
                 if whose
-                else "{me} got a ticket for {seat} after {took}."
+                else "{me} got a ticket for {seat}{took}."
             )
         machine = self._moment.history.settings.options.blank.machine
         if result and is_seat_count(text, result, machine):
-            template = "{me}'s read returned{result} after {took}."
+            template = "{me}'s read returned{result}{took}."
             result = receipt_words(text, result, machine)
         return self.worded(
             template,
@@ -347,5 +351,7 @@ class ChangeText:
             seat=for_display(result or ""),
             command=command,
             whose=whose,
-            took=duration_words(change.record.time_us - request.time_us),
+            took=Phrase(
+                (" after ", duration_words(change.record.time_us - request.time_us)), TIMING
+            ),
         )

@@ -10,6 +10,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
 
 from raftviz.core.session.session import Session, is_fresh
+from raftviz.core.session.stop_marks import as_bookmarks
 from raftviz.core.sim.units import US_PER_MS
 from raftviz.files.scenario_files import SUFFIX, file_name_for
 from raftviz.ui.base.session.app_context import AppContext
@@ -415,8 +416,9 @@ class DocumentController(QObject):
         is_shortened = session.is_real_cluster and saved.begins_us > 0
         # Without a title, the window later shows the name of the file.
         title = "" if session.is_real_cluster else session.title
+        marks = *session.bookmarks, *as_bookmarks(session.stop_marks)
         writing = Export(
-            session.history, title, path, form, keeps_notes=keeps_notes, bookmarks=session.bookmarks
+            session.history, title, path, form, keeps_notes=keeps_notes, bookmarks=marks
         )
         filed, annotations = self.filed, self.filed.annotations
         said = self._controller.show_status

@@ -319,7 +319,10 @@ class SessionController(SessionSelector):
         if playback.current_speed != speed:
             self.speed_changed.emit(playback)
         if not self.session.playback.playing:
-            self.pause()  # A property was violated, or a move has ended.
+            goal = playback.goal
+            self.pause()  # A property was violated, a move has ended, or the goal was reached.
+            if goal and self.session.time_us >= goal.time_us:
+                self.stood_still.emit(goal.outcome)
             move = last_move(self.session.moment)
             self._say_violation(since=move.first if move else before.count - 1)
         elif self._broken > broken:

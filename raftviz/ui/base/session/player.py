@@ -134,7 +134,7 @@ class SessionPlayer(QObject):
 
     def pause(self) -> None:
         """Pause the playback."""
-        self.session.playback.playing = False
+        self.session.playback.playing, self.session.playback.goal = False, None
         self._timer.stop()
         self.playback_changed.emit()
 

@@ -6,6 +6,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.command_type import WindowCommand, requires
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.plans import ClassPlans
+from raftviz.ui.teaching.slides.preparation_bar import play_until_settled, start_chapter
 
 
 @requires("Finish or close your homework first. A slide could give away the answers.")
@@ -13,15 +14,30 @@ def _can_keep_story(context: AppContext) -> bool:
     return not context.get(LessonController).hides_solutions
 
 
-def _keep_story(context: AppContext) -> None:
-    from raftviz.ui.teaching.slides.editor.opening import keep_story  # noqa: PLC0415 - rarely needed
+def _open_editor(context: AppContext, *, edits_chapters: bool = False) -> None:
+    from raftviz.ui.teaching.slides.editor import opening  # noqa: PLC0415 - rarely needed
 
     if (plans := context.get(ClassPlans)).shows_chapters:
         context.controller.show_status(
             "End the presentation first. A run's chapters aren't a class plan."
         )
+    elif edits_chapters:
+        opening.edit_chapters(context)
     else:
-        keep_story(context, plans)
+        opening.keep_story(context, plans)
+
+
+@requires("This only works in a run of your own, while you aren't presenting or comparing.")
+def _has_own_run(context: AppContext) -> bool:
+    session, plans = context.controller.session, context.get(ClassPlans)
+    is_other = session.staging.is_prepared or session.history.is_live or session.compared
+    return not (is_other or plans.show or plans.is_presenting)
+
+
+@requires("This only works in a simulation of your own, with the clock.")
+def _can_settle(context: AppContext) -> bool:
+    session = context.controller.session
+    return _has_own_run(context) and session.history.is_repeatable and not session.is_on_whiteboard
 
 
 def restore_draft(context: AppContext, path: Path) -> None:
@@ -67,7 +83,22 @@ COMMANDS: tuple[WindowCommand, ...] = (
     WindowCommand(
         "add-slide", "Save as slide or lesson…", "File", ("S", "Insert"),
         "Turn what you just played into a slide with a poll for your class, or into a lesson for homework.",
-        _keep_story, _can_keep_story,
+        _open_editor, _can_keep_story,
+    ),
+    WindowCommand(
+        "settle", "Play until settled", "Lessons", (),
+        "Let the cluster react to your last action, and pause once it has settled. If it can't, pause anyway.",
+        play_until_settled, _can_settle,
+    ),
+    WindowCommand(
+        "new-chapter", "New chapter", "Lessons", (),
+        "Start the next chapter of your demo here. You can give it a title when you edit the slides.",
+        start_chapter, _has_own_run,
+    ),
+    WindowCommand(
+        "edit-chapters", "Edit slides…", "Lessons", (),
+        "Choose where each chapter of your demo stops, and rewrite its title and captions.",
+        lambda c: _open_editor(c, edits_chapters=True), _has_own_run, short="Edit slides…",
     ),
     WindowCommand(
         "set-homework", "Assign homework…", "Lessons", ("Ctrl+8",),

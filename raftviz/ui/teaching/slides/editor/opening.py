@@ -12,6 +12,7 @@ from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.slides import slide_runs
+from raftviz.teaching.slides.chapter_draft import TalkDraft
 from raftviz.teaching.slides.class_plan import Slide
 from raftviz.teaching.slides.preparation import lesson_slide
 from raftviz.teaching.slides.prepared_slide import SlideError
@@ -22,6 +23,7 @@ from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
 from raftviz.ui.teaching.lessons.control.controller import LessonController
+from raftviz.ui.teaching.slides.editor.chapter_dialog import ChapterStrip
 from raftviz.ui.teaching.slides.editor.dialog import PLAYED, StoryStrip, description_of
 from raftviz.ui.teaching.slides.plans import ClassPlans
 from raftviz.ui.teaching.slides.slide_forms import TextSlideDialog, is_text_slide
@@ -106,6 +108,22 @@ def _keep(context: AppContext, plans: ClassPlans) -> None:
         failed=lambda error: context.controller.show_status(f"Couldn't save the story: {error}."),
         failures=(SlideError,),
     )
+
+
+def edit_chapters(context: AppContext) -> None:
+    """Let the lecturer edit the chapters of the open run."""
+    context.controller.pause()
+    talk = TalkDraft(context.controller.session)
+
+    def show() -> None:
+        if talk.chapters:
+            strip = ChapterStrip(context, talk)
+            context.controller.session_closing.connect(strip.reject)
+            context.open_dialog(strip)
+        else:
+            context.controller.show_status("This branch has no chapters yet. Add a bookmark first.")
+
+    context.run_task("Reading the chapters…", talk.reading(), done=show)
 
 
 def edit_slide(context: AppContext, plans: ClassPlans, number: int) -> None:

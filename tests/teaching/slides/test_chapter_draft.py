@@ -1,0 +1,174 @@
+"""A lecturer chooses the stops of a run's chapters, and the run keeps these choices."""
+
+import pytest
+
+from raftviz.core.scenario.parser import parse_scenario
+from raftviz.core.session import edits
+from raftviz.core.session.later_actions import later_steps
+from raftviz.core.session.repetition import Repetition
+from raftviz.core.session.session import Session
+from raftviz.core.session.undo import EditError
+from raftviz.core.sim.actions.types import Request, Restart
+from raftviz.files.scenario_files import read_scenario
+from raftviz.files.session_file import SessionFile
+from raftviz.system.generators import result_of
+from raftviz.teaching.slides.chapter_draft import TalkDraft
+from raftviz.teaching.slides.chapters import chapters_of, shared_talk
+
+DEMO = """raft 2
+cluster 3 seed=1 machine=seats
+timeout S1
+run 100ms
+bookmark "Chapter 1"
+note SECRET
+request "book Ann" to S1
+run 200ms
+bookmark "A crash"
+crash S1
+run 600ms
+"""
+WIN = 3
+"""The step of the second chapter in which a server wins."""
+
+
+def draft_of(session):
+    draft = TalkDraft(session)
+    result_of(draft.reading())
+    return draft
+
+
+def told(session):
+    slides = (result_of(chapter.preparing()) for chapter in chapters_of(session))
+    return [[stop.sentence for stop in slide.stops] for slide in slides]
+
+
+def reopened(session):
+    filed = SessionFile(session)
+    result_of(filed.writing())
+    return Session.of_scenario(parse_scenario(filed.written))
+
+
+def write_in_the_past(session):
+    session.seek(200_000)
+    session.dispatch(session.as_meant(Request("book Bob", 1)))
+
+
+def repeat(session):
+    repetition = Repetition(session)
+    result_of(repetition.simulating())
+    repetition.finish()
+
+
+@pytest.fixture
+def run():
+    session = Session.of_scenario(parse_scenario(DEMO))
+    session.go_to_end()
+    return session
+
+
+@pytest.fixture
+def edited(run):
+    draft = draft_of(run)
+    draft.reword(1, WIN, "A new leader.")
+    draft.keep(1, WIN - 1, is_kept=False)
+    return run
+
+
+def test_reading_the_proposals_leaves_the_talk_as_it_is(run):
+    before = told(run)
+    draft_of(run)
+    assert told(run) == before
+
+
+def test_a_write_is_proposed_as_its_request_commit_and_response(run):
+    kept = [mark.role for mark in draft_of(run).marks[0] if mark and mark.is_kept]
+    assert kept == ["action 1", "own commit 1", "own response 1"]
+
+
+def test_only_an_unedited_talk_has_timings(run):
+    before = told(run)[0][-1]
+    draft_of(run).accept()
+    assert (" ms" in before, " ms" in told(run)[0][-1]) == (True, False)
+
+
+def test_only_an_untitled_chapter_gets_a_proposed_title(run):
+    assert [chapter.title for chapter in draft_of(run).chapters] == [
+        "A client's request",
+        "A crash",
+    ]
+
+
+def test_the_talk_follows_the_choices(edited):
+    assert told(edited)[1][2:] == ["A new leader."]
+
+
+def test_choices_survive_reopening(edited):
+    assert told(reopened(edited)) == told(edited)
+
+
+def test_choices_are_not_listed_as_bookmarks(edited):
+    assert [mark.name for mark in reopened(edited).bookmarks] == ["Chapter 1", "A crash"]
+
+
+def test_choices_survive_a_changed_past_and_reopening(edited):
+    write_in_the_past(edited)
+    repeat(edited)
+    assert told(reopened(edited))[1][2:] == ["A new leader."]
+
+
+def test_a_later_chapter_leaves_the_choices_alone(edited):
+    before = told(edited)
+    edits.add_chapter(edited)
+    edited.dispatch(Restart(1))
+    edited.advance_to(edited.time_us + 300_000)
+    assert told(edited)[:2] == before
+
+
+def test_a_caption_stays_with_its_event_if_a_bookmark_splits_the_chapter(edited):
+    edited.seek(310_000)
+    edits.add_chapter(edited)
+    assert told(edited)[2][-1] == "A new leader."
+
+
+def test_an_empty_caption_restores_the_usual_one(edited):
+    draft_of(edited).reword(1, WIN, "")
+    assert "won" in told(edited)[1][-1]
+
+
+def test_the_start_of_a_chapter_cannot_be_left_out(run):
+    with pytest.raises(EditError):
+        draft_of(run).keep(0, 0, is_kept=False)
+
+
+def test_two_chapters_cannot_get_the_same_name(run):
+    with pytest.raises(EditError):
+        draft_of(run).rename(0, "A crash")
+
+
+@pytest.mark.slow
+def test_the_captions_of_a_scenario_can_be_rewritten():
+    session = Session.of_scenario(read_scenario("leader-crashes"))
+    expected, draft = told(session), draft_of(session)
+    for number, index in ((0, 0), (1, 1)):
+        draft.reword(number, index, "Mine.")
+        expected[number][index] = "Mine."
+    assert told(reopened(session)) == expected
+
+
+def test_a_page_has_the_captions_of_the_talk(edited):
+    assert [run.texts for run in shared_talk(edited, "Demo")] == told(edited)
+
+
+def test_a_note_becomes_no_caption(edited):
+    assert "SECRET" not in str(told(reopened(edited)))
+
+
+def test_the_offer_to_repeat_survives_reopening(run):
+    write_in_the_past(run)
+    assert len(later_steps(reopened(run))) == len(later_steps(run)) == 2
+
+
+def test_an_accepted_offer_to_repeat_does_not_return(run):
+    write_in_the_past(run)
+    repeat(run)
+    assert not later_steps(reopened(run))
