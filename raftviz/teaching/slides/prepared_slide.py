@@ -17,6 +17,7 @@ from raftviz.core.session.stretch import Stretch
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions.action import MessageSelector, NoEffect
 from raftviz.core.sim.actions.messages import Drop
+from raftviz.core.sim.history import Branch
 from raftviz.core.sim.needs import Need, Needs
 from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.core.sim.secrecy.sources import of_slide
@@ -30,6 +31,7 @@ from raftviz.teaching.lessons.model.questions import Question
 from raftviz.teaching.lessons.running.run_progress import LessonState
 from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.lessons.sharing.shared_run import (
+    CaptionedStop,
     DiagramCue,
     Prediction,
     SharedRun,
@@ -353,8 +355,38 @@ class PreparedSlide:
                 shared_step(lesson, number, self.session.spoilers.level) for number in self.steps
             ]
         passed = self.stops[:1] if self.choices.only_bookmarks else ()
-        shared = self._shared_run(title, passed, self.choices.sentences)
+        # Without a cluster, a page has nothing to play, so it shows the sentences as texts.
+        shared = self._shared_run(title, passed, () if self.has_cluster else self.choices.sentences)
+        if self.has_cluster:
+            return [*self._with_stops(shared, self.slide_run.end)]
         return [self.image.added_to(shared) if self.image else shared]
+
+    def _with_stops(self, shared: SharedRun, end: Cursor) -> Iterator[SharedRun]:
+        """Yield a slide run with its stops. Captions that it doesn't lead to follow in a slide for each branch."""
+        played: list[Stop] = []
+        others: dict[Branch, list[Stop]] = {}
+        for stop in self.stops:
+            if stop.cursor.branch is end.branch and stop.cursor.count <= end.count:
+                played.append(stop)
+            elif stop.sentence:
+                others.setdefault(stop.cursor.branch, []).append(stop)
+        yield attrs.evolve(shared, stops=tuple(self.captioned_stops(played)))
+        for stops in others.values():
+            stretch = Stretch(self.session, stops[0].cursor, stops[-1].cursor)
+            captioned = tuple(self.captioned_stops(stops))
+            yield attrs.evolve(
+                shared, stretches=(stretch,), passages=(), diagrams=(), stops=captioned
+            )
+
+    def captioned_stops(self, stops: Iterable[Stop]) -> Iterator[CaptionedStop]:
+        """Yield those of the stops that have a sentence, for a page."""
+        follows_question = False
+        for stop in stops:
+            if stop.sentence:
+                caption = self.sentences_at(stop).replace("\n\n", "\n")
+                yield CaptionedStop(stop.cursor, caption, follows_question)
+            if stop.state and stop.state.is_asking:
+                follows_question = True
 
     def printed_run(self, title: str) -> SharedRun:
         """Return a slide run for a handout, whose one picture follows the teacher's sentences and played steps."""

@@ -151,6 +151,15 @@ RunPassage = str | Prediction | PlayedWork | OfferedRules
 
 
 @attrs.frozen
+class CaptionedStop:
+    """A position at which the page of a talk waits for the reader, with its caption as plain text."""
+
+    position: Cursor
+    caption: str
+    follows_question: bool
+
+
+@attrs.frozen
 class ReaderChoice:
     """What a page plays after the reader has pressed the button with the text ``label``."""
 
@@ -222,6 +231,7 @@ class SharedRun:
     tells_significant_events: bool = False
     """Whether a pause tells the last significant event, as in free play. Lessons and slides tell the last milestone."""
     diagrams: tuple[DiagramCue, ...] = ()
+    stops: tuple[CaptionedStop, ...] = ()
     case_end: Moment | None = None
     """If the step has a case, its last position with the secrecy of the open case."""
 
@@ -241,9 +251,9 @@ class SharedRun:
 
     @property
     def texts(self) -> list[str]:
-        """The passages, with the words of each question in its place."""
+        """The passages, with the words of each question in its place, and the captions."""
         texts = (passage if isinstance(passage, str) else passage.text for passage in self.passages)
-        return [*filter(None, texts), *self.proof]
+        return [*filter(None, texts), *self.proof, *(stop.caption for stop in self.stops)]
 
     def stop_context_at(self, moment: Moment, stretch: Stretch) -> StopContext | None:
         """If a page stops after these events for a question, an answer or its end, return what this is about."""
@@ -256,6 +266,7 @@ class SharedRun:
             if moment.count == prediction.known.count:
                 return answer_context(prediction.question, prediction.known, moment)
         ends = [passage.end for passage in self.passages if isinstance(passage, PlayedWork)]
+        ends += (stop.position for stop in self.stops)
         is_end = any(moment.count == end.count for end in (*ends, stretch.end))
         return StopContext(since=stretch.start.count) if is_end else None
 

@@ -35,7 +35,7 @@ Story
 Read in this order:
 
 1. ``commands`` opens the ``dialog``, which has a *form* with the options of each kind. ``saving`` writes it.
-2. A page: ``page``, ``drawings``, ``stage_tracks``, the other modules that end in ``_tracks``, ``page_html``.
+2. A page: ``page``, ``passage_data``, ``drawings``, ``stage_tracks``, the other ``_tracks``, ``page_html``.
 3. The page of homework: ``homework_page``, ``homework_questions``, ``stage_pictures`` and ``story_pictures``.
 4. Pictures and PDF files: ``picture``, then ``stop_painter`` for slides (see ``teaching.slides``).
 5. An animation: ``model`` chooses the times of the frames, ``animation`` paints them, then ``gif_encoder``.

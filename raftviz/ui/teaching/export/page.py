@@ -4,7 +4,7 @@ The page contains no Raft. raftviz lists which symbols are where after each even
 ``ui/teaching/export/web`` only paints them and moves them between two events.
 """
 
-from collections.abc import Generator, Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from itertools import islice
 from pathlib import Path
 from typing import Any
@@ -48,14 +48,14 @@ from raftviz.raft.variants import known_variant
 from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.model.cases import CaseQuestion
 from raftviz.teaching.lessons.sharing.lesson_parts import PagePart, glossary_of
-from raftviz.teaching.lessons.sharing.page_passages import is_lasting, line_of, work_sentence
 from raftviz.teaching.lessons.sharing.shared_run import (
+    CaptionedStop,
     OfferedRules,
-    PlayedWork,
     Prediction,
     SharedRun,
     ShareError,
 )
+from raftviz.teaching.slides.talk_page import adding_talk_stops
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.base.theme.primitive_painter import QtTypeface
 from raftviz.ui.base.theme.primitives import Drawing
@@ -75,6 +75,7 @@ from raftviz.ui.teaching.export.chart_tracks import timelines
 from raftviz.ui.teaching.export.drawings import Drawings, Table, ValueTrack
 from raftviz.ui.teaching.export.page_html import page_html, text_tree
 from raftviz.ui.teaching.export.page_panels import PagePanels
+from raftviz.ui.teaching.export.passage_data import passages_of, place_in
 from raftviz.ui.teaching.export.pause_tracks import PauseTracks
 from raftviz.ui.teaching.export.sentence_tracks import SentenceTracks
 from raftviz.ui.teaching.export.shape_symbols import ShapeSymbols
@@ -94,7 +95,7 @@ STAGE, COMPARED_STAGE = (900, 410), (760, 400)
 TEXT_SCALE = 1.2
 """The text size in the ring of one run. With it, the labels are still readable on a phone."""
 
-_SCRIPTS = "motion", "passages", "picture_stage", "wrong_decision", "case", "fix"
+_SCRIPTS = "motion", "passages", "picture_answers", "picture_stage", "wrong_decision", "case", "fix"
 
 _AT_A_TIME = 250
 """The number of events that the ring, the logs or the sentences read before the window can respond again.
@@ -135,7 +136,8 @@ class PageExport:
         slides, first = [], next((run for run in self._runs if run.has_cluster), self._runs[0])
         for run in self._runs:
             self._kinds.append({*_OF_TIMELINE} if PagePart.TIMELINE in run.parts else set())
-            slides += [(yield from self._slide(_with_slider_pictures(run), _bookmarks(run)))]
+            shown = yield from adding_talk_stops(_with_slider_pictures(run))
+            slides += [(yield from self._slide(shown, _bookmarks(run)))]
         try:
             whole = page_file.whole_runs(first.stretches)
             part = page_file.excerpts(first.stretches, first.title)
@@ -170,9 +172,9 @@ class PageExport:
         for fork in run.played.forks if run.played else ():
             choices = []
             for choice in fork.choices:
-                chosen = attrs.evolve(run, passages=(), played=choice)
+                chosen = attrs.evolve(run, passages=(), stops=(), played=choice)
                 choices.append((choice.label, (yield from self._slide(chosen, bookmarks))))
-            place = _place(first, fork.position)
+            place = place_in(first, fork.position)
             forks.append({"at": place, "label": fork.label, "choices": choices})
         for stretch, known in zip(stretches, bookmarks, strict=True):
             marks = [bookmark for bookmark in known if _contains(stretch, bookmark)]
@@ -217,11 +219,27 @@ class PageExport:
             "hasCluster": run.has_cluster,
             "shows": {part.value: part in run.parts for part in PagePart},
             "forks": forks,
-            "passages": [] if own_view else [*_passages(run, first, stories)],
+            "passages": [] if own_view else [*passages_of(run, first, stories)],
+            "stops": [
+                self._stop(stop, first, is_compared=len(stretches) > 1) for stop in run.stops
+            ],
             **own_view,
             "lesson": run.lesson,
             "hasSliders": run.study is not None,
             "proof": [text_tree(line, {}) for line in run.proof],
+        }
+
+    def _stop(
+        self, stop: CaptionedStop, stretch: Stretch, *, is_compared: bool
+    ) -> dict[str, object]:
+        """Return a stop of a talk. In a comparison, it can belong to the other side than ``stretch``."""
+        position, branch = stop.position, stretch.branch
+        if is_compared and branch is not position.branch:
+            position = Cursor(branch, branch.count_at(int(position.time_us)), position.time_us)
+        return {
+            "at": place_in(stretch, position),
+            "sentence": self._texts.number(stop.caption),
+            "followsQuestion": stop.follows_question,
         }
 
     def _case(self, run: SharedRun, end: Moment) -> Generator[None, None, dict[str, object]]:
@@ -251,7 +269,7 @@ class PageExport:
         )
         pauses = PauseTracks(self._drawings, self._family, stretch, stage_layout(size), text_scale)
         chapters: list[tuple[Any, ...]] = [
-            (*_place(stretch, bookmark), bookmark.name, bookmark.caption, "bookmark")
+            (*place_in(stretch, bookmark), bookmark.name, bookmark.caption, "bookmark")
             for bookmark in marks
         ]
         by_count: dict[int, list[Violation]] = {}
@@ -299,7 +317,7 @@ class PageExport:
         hidden = (_OF_DETAILS[detail] for detail in _OF_DETAILS.keys() - run.secrecy.shown_details)
         self._kinds[-1] |= stage.kinds.difference(*hidden)
         for line in sentences.chronicle(run.secrecy):
-            place = _place(stretch, stretch.moment(line.number + 1))
+            place = place_in(stretch, stretch.moment(line.number + 1))
             chapters.append((*place, line.text, line.note, "term" if line.is_heading else "event"))
         # A counterexample has a bookmark with the title of its violation.
         titles = {card["title"] for card in cards}
@@ -428,18 +446,12 @@ def _places_of_auto_pauses(stretch: Stretch, auto_pauses: set[AutoPause]) -> lis
     ]
 
 
-def _place(stretch: Stretch, position: Cursor | Bookmark | Moment) -> tuple[int, int]:
-    """Return the number of events and the time from the start of a stretch to a position."""
-    start = stretch.start
-    return max(0, position.count - start.count), max(0, round(position.time_us - start.time_us))
-
-
 def _cause_link(stretch: Stretch, number: int, moment: Moment) -> tuple[str | int, ...]:
     """Return what an event has done, and its place if the page contains it."""
     words = shown_text(capitalized(outcome(moment.branch[number], moment.naming)), moment)
     if number < stretch.start.count:
         return (words,)
-    return words, *_place(stretch, stretch.moment(number + 1))
+    return words, *place_in(stretch, stretch.moment(number + 1))
 
 
 def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, Any]]:
@@ -463,7 +475,7 @@ def _violation_cards(stretch: Stretch, secrecy: Secrecy) -> Iterator[dict[str, A
             title = f"{secrecy.property_name(violation.property.title)} is violated"
             reasons, causes = [shown_text(violation.account, secret)], []
         yield {
-            "at": _place(stretch, moment),
+            "at": place_in(stretch, moment),
             "title": title,
             "reasons": reasons,
             "causes": causes,
@@ -477,65 +489,3 @@ def _bugs(moment: Moment) -> Iterator[tuple[str, ...]]:
     for variant in filter(None, map(known_variant, moment.named_variants)):
         if not variant.is_figure_2:
             yield title_of(variant.name), *description_parts(variant)
-
-
-def _passages(
-    run: SharedRun, stretch: Stretch, stories: Mapping[int, object]
-) -> Iterator[dict[str, object]]:
-    """Yield the texts, questions and tasks. In a lesson, each has its moment and the line to which it folds."""
-    texts: list[str] = []
-    for at, passage in enumerate(run.passages):
-        if isinstance(passage, str):
-            texts.append(passage)
-            continue
-        if isinstance(passage, Prediction):
-            yield from _narration(texts, run, stretch, passage.asked)
-            yield {**_question(passage, stretch), "stories": stories[at]}
-        elif isinstance(passage, PlayedWork):
-            yield from _narration(texts, run, stretch, passage.start)
-            yield {
-                "work": text_tree(passage.text, {}),
-                "line": line_of(map(work_sentence, passage.blocks)),
-                "known": _place(stretch, passage.result),
-                "at": _place(stretch, passage.end),
-            }
-        texts = []
-    yield from _narration(texts, run, stretch, run.closing or stretch.end)
-
-
-def _narration(
-    texts: Sequence[str], run: SharedRun, stretch: Stretch, moment: Cursor
-) -> Iterator[dict[str, object]]:
-    trees = [text_tree(text, run.pictures) for text in texts]
-    if run.lesson and texts:
-        yield {
-            "text": ["div", *trees],
-            "line": line_of(texts),
-            "isLasting": is_lasting(texts),
-            "at": _place(stretch, moment),
-        }
-    else:
-        yield from ({"text": tree} for tree in trees)
-
-
-def _question(prediction: Prediction, stretch: Stretch) -> dict[str, object]:
-    question = prediction.question
-    choices = question.choices(
-        len(stretch.moment(stretch.end.count).servers), naming=stretch.history.naming
-    )
-    return {
-        "question": question.question,
-        "line": question.question,
-        "facts": " ".join(question.facts),
-        "choices": [
-            (value, text, text_tree(question.why_wrong(value), {}))
-            for value, text in choices.items()
-        ],
-        "isSeveral": question.kind == "several",
-        "isCode": question.about_bug == "code",
-        "isDecision": prediction.has_viewpoint,
-        "correct": prediction.correct,
-        "because": text_tree(question.because, {}),
-        "asked": _place(stretch, prediction.asked),
-        "known": _place(stretch, prediction.known),
-    }

@@ -41,7 +41,8 @@ def text_tree(text: str, pictures: Mapping[str, str]) -> object:
                     else node.content
                 )
         is_plain = node.type in ("root", "inline", "link")
-        return ["span" if is_plain else node.tag, *map(convert, node.children)]
+        start = [node.attrs.get("start", 1)] if node.type == "ordered_list" else []
+        return ["span" if is_plain else node.tag, *start, *map(convert, node.children)]
 
     return convert(SyntaxTreeNode(markdown().parse(text)))
 
@@ -60,7 +61,7 @@ def page_html(name: str, title: str, *libraries: str, **contents: object) -> byt
 
     The result is ASCII, so that it stays the same if a web server names another encoding.
     """
-    script = "".join(_asset(f"{part}.js") for part in ("common", *libraries, name))
+    script = "".join(_asset(f"{part}.js") for part in ("common", "scrolling", *libraries, name))
     check = Template(_asset("start_check.js")).substitute(length=len(script))
     template = _asset("common.html").replace("$body\n", _asset(f"{name}.html"))
     text = Template(template).substitute(

@@ -153,7 +153,6 @@ class CaseView {
     const compare = () => {
       stage.showEndings(question.replay, false);
       lead(playback.length, "Back to the case", () => this.show(true));
-      stage.node.scrollIntoView({ block: "nearest" });
     };
     this.progress.isReplayed = true;
     const onPicture = (index) => {
@@ -161,6 +160,5 @@ class CaseView {
       lead(index, "Skip to both endings", compare);
     };
     stage.showPlayback({ pictures: playback, title: "Picture", sequel: compare, onPicture }, 0, !stillness.matches);
-    stage.node.scrollIntoView({ block: "nearest" });
   }
 }

@@ -52,6 +52,7 @@ function prose(tree) {
   if (typeof tree === "string") return tree;
   const [tag, ...contents] = tree;
   if (tag === "word") return glossaryWord(...contents);
+  if (tag === "ol") return Object.assign(element("ol", ...contents.slice(1).map(prose)), { start: contents[0] });
   if (tag === "chart") return chartCanvas(...contents);
   if (tag !== "picture") return element(tag, ...contents.map(prose));
   const canvas = element("canvas", contents[1]);

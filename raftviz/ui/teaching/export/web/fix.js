@@ -21,10 +21,13 @@ class FixView {
       const others = Object.assign(element("details", element("summary", fix.words.others), element("div.rules", ...rows)), { open: isOpen });
       stage.show(fix.held);
       const failed = fix.failed.map((text, number) => element("p.failed", `${TICK} ${text} `, button("button", onFirstTap(() => this.play(rafts, number)), fix.words.watch)));
-      return this.tell(element("p", fix.text), verdictLine(`${TICK} ${rafts.text}`, true), element("p", element("b", fix.words.failed)), ...failed, ...page.after.map(prose), others);
+      const verdict = verdictLine(`${TICK} ${rafts.text}`, true);
+      const column = this.tell(element("p", fix.text), verdict, element("p", element("b", fix.words.failed)), ...failed, others, ...page.after.map(prose));
+      return bringIntoView(isOpen ? others : verdict, column);
     }
     stage.show(fix.attack);
-    this.tell(...page.before.map(prose), element("p.asked", element("b", fix.text)), element("div.rules", ...rows));
+    const question = [element("p.asked", element("b", fix.text)), element("div.rules", ...rows)];
+    bringIntoView(...question, this.tell(...page.before.map(prose), ...question));
   }
 
   /** Fill the column, and keep the focus in it. */
@@ -34,7 +37,7 @@ class FixView {
     this.page.show(column, this.tried.has(this.fix.rules[this.fix.rafts]));
     const lead = column.querySelector(".lead");
     if (hadFocus) (lead ?? column).focus({ preventScroll: true });
-    if (lead) lead.scrollIntoView({ block: "nearest" });
+    if (lead && !phoneScreen.matches) lead.scrollIntoView({ block: "nearest" });
     return column;
   }
 
@@ -74,13 +77,18 @@ class FixView {
     };
     const lead = (text, run) => element("p", button("button.lead", onFirstTap(run), text));
     const onPicture = (index) => {
-      const told = [element("p", fix.text), element("p.given", rule.text), element("p", opening), element("ol", ...moves.slice(0, index).filter(Boolean).map((text) => element("li", text)))];
-      if (index < moves.length) return this.tell(...told, lead("Skip to the end", () => stage.showPlayback(story, moves.length)));
+      const told = [element("p", fix.text), element("p.given", rule.text), element("p.opening", opening), element("ol", ...moves.slice(0, index).filter(Boolean).map((text) => element("li", text)))];
+      if (index < moves.length) {
+        const unfinished = element("div.unfinished", ...told);
+        this.tell(unfinished, lead("Skip to the end", () => stage.showPlayback(story, moves.length)));
+        return bringIntoView(unfinished, stage.node);
+      }
       if (isLast) this.tried.add(rule);
-      this.tell(...told, verdictLine(outcome, tone === "good"), element("p", cause), lead(isRepeat ? fix.words.back : goOn, isLast ? end : next));
+      const ending = [verdictLine(outcome, tone === "good"), element("p", cause), lead(isRepeat ? fix.words.back : goOn, isLast ? end : next)];
+      this.tell(...told, ...ending);
+      bringIntoView(...ending);
     };
     const story = { pictures: playback, title: "Picture", onPicture };
     stage.showPlayback(story, 0, !stillness.matches);
-    stage.node.scrollIntoView({ block: "nearest" });
   }
 }

@@ -137,7 +137,9 @@ class StepView {
     const sections = open.map(({ at, id }) => (id === resultOf(at) ? this.result(at) : element("div.narration", ...this.parts[at].texts.map(prose))));
     const lines = foldedLines(texts.filter((text) => !open.includes(text)), (text) => this.reopen(text));
     const proof = proofLines([...this.earlierProof, ...(this.isFinished ? this.step.proof : [])]);
-    this.showColumn(element("div", ...sections, ...below), lines, proof);
+    const passage = element("div", ...sections, ...below);
+    this.showColumn(passage, lines, proof);
+    bringIntoView(passage.querySelector(".verdict"), passage.querySelector(".question, div.work"), passage, this.main);
   }
 
   showColumn(passage, lines = "", proof = "") {
@@ -273,7 +275,6 @@ class StepView {
       else this.offerPlay(toggle);
     };
     this.stage.showPlayback(playback, isWatched ? first : part.playback.length, isWatched && !stillness.matches);
-    if (isWatched) this.stage.node.scrollIntoView({ block: "nearest" });
   }
 
   /** Let the column follow a picture on the way to the result of the part `at`. */
@@ -282,6 +283,7 @@ class StepView {
     const { isPlay, workLine, playback } = this.parts[at];
     // A {play} has the author's own sentence.
     if (index && !(isPlay && workLine)) this.say(playback[index - 1]);
+    bringIntoView(this.sentence, this.stage.node);
   }
 
   /** Return the result that stays above the next part: an explanation, or the only words for the picture. */
@@ -348,9 +350,9 @@ class StepView {
       if (hasPremise && !index && !plays) lead(WATCH, () => this.stage.showPlayback(story, 1, !stillness.matches));
       else lead("Skip to the end", compare);
       this.say(playback[index]);
+      bringIntoView(hasPremise && !index && this.textCard.querySelector(".lead"), this.sentence, this.stage.node);
     };
     this.stage.showPlayback(story, 0, !hasPremise && !stillness.matches);
-    this.stage.node.scrollIntoView({ block: "nearest" });
   }
 
   /** Return the finished tasks of the part `at`, or its question with the verdict and the explanation. */

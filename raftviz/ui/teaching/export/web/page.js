@@ -222,6 +222,7 @@
       this.times = this.times.map((step) => (sum += step));
       this.boards = { diagram: new Board("Cluster", this.diagram.motions), logs: new Board("Logs", this.logs.motions), timeline: new Board("Timeline") };
       const { diagram, logs, timeline } = this.boards;
+      this.answers = { diagram: new PictureAnswers(diagram), logs: new PictureAnswers(logs) };
       const title = (text) => element("h2", this.name ? `${text}: ${this.name}` : text);
       this.sentence = element("span.sentence");
       [this.check, this.outcome, this.others] = [element("span"), element("b"), element("span.rest")];
@@ -259,6 +260,7 @@
       const stage = element("div.stage", diagram.canvas, element("div.logs", logs.canvas), this.band);
       if (this.sheets) stage.prepend((this.sheetArea = element("div.sheet")));
       stage.style.setProperty("--columns", `${this.diagram.size[0]}fr ${this.logs.size[0]}fr`);
+      stage.style.setProperty("--ring-shape", this.diagram.size[0] / this.diagram.size[1]);
       const heading = this.name ? [element("h2", this.name), this.noteLine] : [];
       this.parts = {
         cluster: element("section.card.cluster", ...heading, stage, this.panelArea, this.contents),
@@ -284,8 +286,14 @@
       return element("li", Object.assign(link, { disabled: count === undefined }));
     }
 
+    /** Bring the cluster into view. If it doesn't fit, its sentence matters most. */
     reveal() {
-      this.parts.cluster.scrollIntoView({ block: "nearest" });
+      bringIntoView(!slide.lesson && this.band, this.parts.cluster);
+    }
+
+    /** While the pane shows the moment of an open question, the buttons that clicks on its picture press. */
+    get answerButtons() {
+      return isAsking() && this === panes[0] && this.count === question().asked[0] ? question().buttons : undefined;
     }
 
     countAt(at) {
@@ -311,6 +319,7 @@
 
     show(now) {
       const { count } = this;
+      const marks = [...(this.answerButtons?.values() ?? [])].map((choice) => choice.matches(".chosen"));
       if (this.changes("messages", count)) {
         const all = this.diagram.messages;
         const sent = rank(all.length, (i) => all[i][0], count);
@@ -330,11 +339,11 @@
       // After a change of its size, a canvas is black until it is painted.
       const isBlank = !this.shown.logs;
       const movedAt = this.boards.logs.motions.running.length && now;
-      if ((isBlank || movedAt || isDue(0)) && this.changes("logs", movedAt, count, this.scroll, this.worded, !this.restingCaption, this.showsPausedLogs, this.toldAge > 0)) this.showLogs();
+      if ((isBlank || movedAt || isDue(0)) && this.changes("logs", movedAt, count, this.scroll, this.worded, !this.restingCaption, this.showsPausedLogs, this.toldAge > 0, marks)) this.showLogs();
       if (this.changes("busy", this.isMoving && !playing)) this.boards.diagram.canvas.setAttribute("aria-busy", this.shown.busy);
       if (this.chart && (isBlank || isDue(1)) && this.changes("timeline", Math.round(cursor * this.boards.timeline.scale), stage())) this.showTimeline(cursor);
-      if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.restingCaption, stage(), playing || time)) this.showTexts();
-      if (isDue(2)) write(this.age, ageText(this.toldAge));
+      if (isDue(2) && this.changes("texts", count, this.scroll, this.worded, !this.restingCaption, stage(), playing || time, stopNumber)) this.showTexts();
+      if (isDue(2)) write(this.age, captionHere() ? "" : ageText(this.toldAge));
     }
 
     /** Start the motions of the events just passed, or end them all. `MotionDirector` in raftviz does the same. */
@@ -370,6 +379,7 @@
       const actors = hasTrimmings ? this.subject[0] : [];
       const { lanes, dots, tokens } = this.messages();
       board.clear();
+      this.answers.diagram.begin(this.answerButtons);
       board.put(...floor);
       const groups = this.restingCaption ? this.restingCaption.groups : valueAt(diagram.groups, count) !== false && valueAt(diagram.groups, this.told);
       for (const spot of groups ? [...ground, groups] : ground) {
@@ -388,6 +398,7 @@
         const [since, duration] = valueAt(diagram.timers[i], count) ?? [];
         if (actors.includes(id)) board.put(...outline);
         board.put(...disc, "", `server 0 ${id}`);
+        this.answers.diagram.add(`${id}`, ...disc);
         if (duration && hasTrimmings) board.putTimer(timer, clamp(1 - (time - since) / duration, 0, 1));
         if (crown) board.put(...crown, "", `crown 0 ${id}`);
       });
@@ -396,6 +407,7 @@
       for (const token of tokens) board.putMessage(token);
       if (hasTrimmings) for (const spot of diagram.lists[valueAt(diagram.tallies, count)]) board.put(...spot);
       motions.paint(board, "top 0 0", 0, 0, 0);
+      this.answers.diagram.paint();
     }
 
     /** Return the lanes in use, and the symbol of each message in flight. raftviz/ui/stage/ring/scene.py does the same. */
@@ -464,8 +476,13 @@
       const layer = (track, name, top = 0, server = 0) => {
         for (const [symbol, x, y, index, id] of lists[now(track)]) board.put(symbol, x, top + y, index ? `${name}, entry ${index}: ` : "", id && `${id} ${server}`);
       };
+      const answers = this.answers.logs;
       board.clear();
-      for (const [server, y] of now(logs.places)) layer(rows[server].head, "", y, server);
+      answers.begin(this.answerButtons);
+      for (const [server, y, card] of now(logs.places)) {
+        layer(rows[server].head, "", y, server);
+        answers.add(`${server}`, ...card);
+      }
       if (this.scroll === null) {
         const [[actors, first, last, places = []], [, ...columns]] = [this.subject, lists[now(logs.views)]];
         for (const track of logs.around) layer(track);
@@ -473,11 +490,13 @@
           const tiles = lists[now(rows[server].body)].map((spot) => spot[3]);
           const isNamed = (index) => (actors.includes(server) && first <= index && index <= last) || places.some((place) => place[0] === server && place[1] === index);
           for (const track of [rows[server].body, rows[server].side]) layer(track, rows[server].name, y, server);
+          for (const [tile, x, top, index] of lists[now(rows[server].body)]) answers.add(`${server} ${index}`, tile, x, y + top);
           for (const [index, x, outline] of columns) if (isNamed(index) && tiles.includes(index)) board.put(outline, x, y - grid[3], "", `outline ${index} ${server}`);
         }
       } else this.showScrolledLogs(now(logs.places));
       const outlined = this.faintMessages ? this.subject[0] : [];
       for (const [server, , [outline, x, y]] of now(logs.places)) if (outlined.includes(server)) board.put(outline, x, y);
+      answers.paint();
     }
 
     /** Show each entry in a column of the same width. */
@@ -499,6 +518,7 @@
         for (const index of indexes) {
           const [name, isMarked] = [`${rows[server].name}, entry ${index}: `, same < index && index <= marked];
           board.put(index > compacted ? tile(index) : snapshot, x(index) + 2, y, name);
+          if (index > compacted && tile(index)) this.answers.logs.add(`${server} ${index}`, tile(index), x(index) + 2, y);
           if (isMarked) board.put(differs, x(index + 1) - 1.2 * font, y - 2, name);
         }
       }
@@ -602,11 +622,13 @@
       const { count, worded, boards } = this;
       const [level, sentence, others, section, details, check, outcome] = this.restingCaption?.texts ?? this.events.slice(1).map((track) => track[worded]);
       const isHarm = level === levels.VIOLATION && panes.length === 1;
-      const said = (!isHarm && this.givenCaption) || { sentence, others, hasSteps: true };
+      const caption = hasCaptionsInBand() && captionHere();
+      const said = (caption && { sentence: caption.sentence }) || (!isHarm && this.givenCaption) || { sentence, others, hasSteps: true };
       write(this.sentence, texts[said.sentence]);
       write(this.check, said.hasSteps ? texts[check] : "");
       write(this.outcome, said.hasSteps ? texts[outcome] : "");
-      write(this.others, `${texts[said.others]} ${texts[valueAt(this.silence, count)]}`.trim());
+      write(this.others, caption ? "" : `${texts[said.others]} ${texts[valueAt(this.silence, count)]}`.trim());
+      this.why.classList.toggle("captioned", !!caption);
       write(this.section, `Why? ${texts[section]}`.trim());
       write(this.more, texts[details] || texts[sentence]);
       this.why.classList.toggle("broken", level === levels.VIOLATION);
@@ -641,7 +663,7 @@
 
   // Texts and questions
 
-  let slide, panes, textCard, time, playing, frameAt, request, restRequest;
+  let slide, panes, textCard, captionLine, time, playing, frameAt, request, restRequest;
   /** Whether the reader came here for the last event itself, such as by a step, and not by time. */
   let isOnEvent = false;
   /** Whether a step button has led here. It goes past a disk write, so the sentence tells the cause of the write. */
@@ -682,6 +704,49 @@
     while (barrier()?.at && (isReached(barrier().at) || isReached(limit()))) barrier().isRevealed = true;
   }
 
+  // The captions of a talk. Playback stops at each of them, even if several share one moment.
+
+  /** The index of the last caption that the reader has reached, or -1. */
+  let stopNumber;
+  const isAt = ([count, when]) => panes[0].count === count && time === Math.min(when, slide.duration);
+  /** A caption that follows a question waits for the reader's answer. */
+  const canShow = (caption) => !caption.followsQuestion || !isAsking();
+  const hasCaptionsInBand = () => panes.length === 1;
+
+  /** Return the caption of the picture, unless it's playing or later events have changed it. */
+  function captionHere() {
+    const caption = slide.stops[stopNumber];
+    return !playing && caption?.at[0] === panes[0].count ? caption : undefined;
+  }
+
+  function nextCaption() {
+    const next = slide.stops[stopNumber + 1];
+    return next && canShow(next) ? next : undefined;
+  }
+
+  /** Find the last reached caption. Of those that share this moment, the reader sees the first one first. */
+  function followCaptions() {
+    if (slide.stops[stopNumber] && isAt(slide.stops[stopNumber].at)) return;
+    const first = slide.stops.findIndex((caption) => canShow(caption) && isAt(caption.at));
+    stopNumber = first >= 0 ? first : slide.stops.findLastIndex((caption) => canShow(caption) && isReached(caption.at));
+  }
+
+  /** Go straight to the caption with this index. */
+  function restAtCaption(number) {
+    stopNumber = number;
+    restAt(slide.stops[number].at);
+    revealNews();
+  }
+
+  /** Bring into view what the reader needs at a stop: the caption, or else the question, the verdict or the newest text. */
+  function revealNews() {
+    if (ownStage || forkHere()) return; // These bring themselves into view.
+    const news = textCard.querySelector(".verdict") ?? textCard.querySelector(".question:has(.asked)") ?? (slide.lesson && textCard.querySelector(".narration, .work"));
+    const isAboutQuestion = slide.passages.some(({ asked, known }) => asked && [asked[0], known[0]].includes(panes[0].count));
+    if (slide.lesson || (news && isAboutQuestion)) bringIntoView(news, textCard.querySelector(".question:has(.asked), .read-on"), textCard);
+    else if (captionHere()) bringIntoView(hasCaptionsInBand() ? panes[0].band : captionLine);
+  }
+
   /** The stage on which a wrong decision plays, while it replaces the run. */
   let ownStage = null;
   const unseenStory = (passage) => !passage.isStorySeen && passage.stories[passage.answer];
@@ -691,9 +756,9 @@
     if (unseenStory(passage)) return playOwnStory(passage);
     go(passage.asked[1], panes[0], passage.asked[0]);
     showStory();
-    if (question() !== passage) return;
-    panes[0].reveal();
-    play();
+    if (question() === passage) return playInView();
+    // The answer needs no playback, so the caption that follows it is due.
+    if (nextCaption() && isAt(nextCaption().at)) restAtCaption(stopNumber + 1);
   }
 
   function playOwnStory(passage) {
@@ -745,6 +810,7 @@
       marked ^= value;
       confirm.disabled = !marked;
       made.setAttribute("aria-pressed", made.classList.toggle("chosen"));
+      show();
     };
     const buttons = choices.map(([value, text]) => {
       const isToggle = passage.isSeveral && value > 0;
@@ -752,6 +818,7 @@
       if (isToggle) made.setAttribute("aria-pressed", false);
       return made;
     });
+    passage.buttons ??= new Map(passage.targets.map(([value, name]) => [name, buttons[choices.findIndex((choice) => choice[0] === value)]]));
     if (passage.isSeveral) buttons.push(confirm);
     if (!choices.length) {
       const input = Object.assign(element("input"), { type: "text", inputMode: "numeric", size: 6 });
@@ -796,7 +863,8 @@
       if (!passage.question) return prose(passage.text);
       return isDueQuestion(passage) ? questionCard(passage) : element("p.muted", "Press Play. The run will pause to ask you a question.");
     });
-    textCard.replaceChildren(...(note ? [element("p", note)] : []), ...parts);
+    const hasOwnLine = slide.stops.length > 0 && !hasCaptionsInBand();
+    textCard.replaceChildren(...(hasOwnLine ? [captionLine] : []), ...(note ? [element("p", note)] : []), ...parts);
     textCard.hidden = !textCard.firstChild;
   }
 
@@ -825,6 +893,7 @@
     moveTo(when, panes[0], count);
     [opened, isAtRest] = [reopened, true];
     show();
+    if (slide.lesson) revealNews();
   }
 
   /** Return what the reader must do next: answer, play, or continue to the moment of the next text. */
@@ -937,6 +1006,7 @@
     panes[0].count = Math.min(panes[0].count, last);
     opened = null;
     revealReachedPassages();
+    followCaptions();
     const open = question();
     if (!open || time < end || panes[0].count < last) return;
     [playing, isAtRest] = [false, true];
@@ -945,7 +1015,7 @@
     moveTo(time, panes[0], panes[0].count);
     isAtRest = true;
     showStory();
-    if (time) textCard.scrollIntoView({ block: "nearest" });
+    queueMicrotask(revealNews); // By then, the caller has shown this moment.
   }
 
   function go(at, pane, count, isEvent = false) {
@@ -959,9 +1029,12 @@
   function step(direction, least = 0, onlyVisible = false) {
     if (direction < 0 && trail.length && !panes[0].count) return offer(trail.at(-1)[1]);
     if (isDeciding()) return;
+    const earlier = direction < 0 && slide.stops[stopNumber - 1];
+    if (earlier && isAt(earlier.at)) return restAtCaption(stopNumber - 1);
     for (;;) {
       const fork = direction > 0 && forkAhead();
       if (fork && fork.at[0] === panes[0].count) return offer(fork);
+      if (direction > 0 && nextCaption()?.at[0] === panes[0].count) return restAtCaption(stopNumber + 1);
       const before = panes.map((pane) => pane.count);
       const ahead = panes.map((pane) => (direction > 0 ? pane.times[pane.count + 1] : pane.count ? pane.times[pane.count] : undefined));
       const at = direction * Math.min(...ahead.map((value) => direction * value).filter((value) => !isNaN(value)));
@@ -972,17 +1045,24 @@
       panes.forEach((pane, i) => (pane.count = counts[i]));
       [isOnEvent, hasPassedEvents] = [true, onlyVisible];
       if (forkHere()) return offer(forkHere());
+      if (captionHere() && isAt(captionHere().at)) return restAtCaption(stopNumber);
       if (panes.some((pane, i) => pane.times[counts[i]] === time && pane.levels[counts[i]] >= least && (!onlyVisible || pane.isAtStep))) return show();
     }
   }
 
   function play() {
+    if (nextCaption() && isAt(nextCaption().at)) return restAtCaption(stopNumber + 1);
     const [last, end] = limit();
     if (time >= end && panes[0].count >= Math.min(last, panes[0].times.length - 1)) {
       // The focus must not land on an answer, because the next Space would give it.
-      if (question()) return textCard.querySelector(".choices")?.focus();
+      if (question()) {
+        textCard.querySelector(".choices")?.focus({ preventScroll: true });
+        return revealNews();
+      }
+      stopNumber = -1;
       moveTo(0, panes[0], 0);
       if (forkHere()) return offer(forkHere());
+      if (captionHere()) return restAtCaption(stopNumber);
     }
     show();
     playing = true;
@@ -990,6 +1070,11 @@
     frameAt = performance.now();
     cancelAnimationFrame(request);
     request = requestAnimationFrame(frame);
+  }
+
+  function playInView() {
+    panes[0].reveal();
+    play();
   }
 
   /** Show what a step to this wave shows, for as long as `auto_pause_s` in raftviz/core/session/auto_pauses.py says. */
@@ -1024,9 +1109,9 @@
     frames++;
     const stops = panes.flatMap((pane) => pane.violations.filter((one) => one.stops).map(({ at: [count, when] }) => [when, pane, count]));
     const ahead = question() ? [] : stops.filter(([, pane, count]) => count > pane.count);
-    const next = barrier()?.at;
-    if (next) ahead.push([next[1], panes[0], next[0]]);
-    const stop = ahead.filter(([when]) => when <= at).sort((a, b) => a[0] - b[0])[0];
+    const next = barrier()?.at ?? nextCaption()?.at;
+    if (next) ahead.push([Math.min(next[1], slide.duration), panes[0], next[0]]);
+    const stop = ahead.filter(([when]) => when <= at).sort((a, b) => a[0] - b[0] || a[2] - b[2])[0];
     const fork = forkAhead();
     const hold = nextHold();
     if (hold && hold[1] <= at && hold[0] < Math.min(stop?.[2] ?? Infinity, fork ? fork.at[0] : Infinity)) {
@@ -1040,7 +1125,7 @@
     moveTo(...(stop || [at]));
     if (stop || time >= slide.duration) [playing, isAtRest] = [false, true];
     show();
-    if (stop && next) textCard.scrollIntoView({ block: "nearest" });
+    if (!playing && next) revealNews();
     request = requestAnimationFrame(frame);
   }
 
@@ -1049,12 +1134,13 @@
     for (const pane of panes) pane.show(now);
     hasJumped = false;
     if (slide.lesson) showColumn();
+    write(captionLine, texts[captionHere()?.sentence ?? 0]);
     cancelAnimationFrame(restRequest);
     if (!playing && panes.some((pane) => pane.isMoving)) restRequest = requestAnimationFrame(show);
     if (!isDue(3)) return;
     showChooser();
     write($("time"), timeText(time, true));
-    const isOver = !question() && time >= slide.duration && time > 0 && !forkHere();
+    const isOver = !question() && time >= slide.duration && time > 0 && !forkHere() && !nextCaption();
     write($("play"), playing ? "Pause" : isOver ? "Replay" : "Play");
     $("position").value = time;
     if (playing) $("tip").hidden = true;
@@ -1088,7 +1174,18 @@
     $("slide").selectedIndex = number = clamp(number, 0, data.slides.length - 1);
     trail = [];
     showSlide(data.slides[number]);
+    if (data.slides.length > 1) rememberSlide(number);
   }
+
+  /** Put the slide's number into the address, so that a reload or a link leads to this slide. */
+  function rememberSlide(number) {
+    try {
+      history.replaceState(null, "", `#${number + 1}`);
+    } catch {
+      // Some frames forbid this. After a reload, the page then begins again.
+    }
+  }
+  const openAddressedSlide = () => open((parseInt(location.hash.slice(1)) || 1) - 1);
 
   function showSlide(shown) {
     slide = shown;
@@ -1100,6 +1197,8 @@
     panes = slide.panes.map((pane) => new Pane(pane));
     textCard = Object.assign(element("section.card.story"), { tabIndex: -1 });
     textCard.setAttribute("aria-live", "polite");
+    captionLine = element("p.talk-caption");
+    stopNumber = -1;
     const [only, other] = panes;
     const column = (...parts) => element("div.column", ...parts);
     const whole = ({ parts, cards, allWell }) => column(parts.cluster, parts.chapters, element("div.cards", ...cards.toReversed(), allWell), parts.timeline);
@@ -1116,9 +1215,10 @@
     resize();
     if (slide.case || slide.fix) showOwnView();
     else if (question() && unseenStory(question())) playOwnStory(question());
+    else revealNews();
   }
 
-  const toggle = () => (playing ? go(time, panes[0], panes[0].count) : play());
+  const toggle = () => (playing ? go(time, panes[0], panes[0].count) : playInView());
   const turn = (change) => data.slides[$("slide").selectedIndex + change] && open($("slide").selectedIndex + change);
   const faster = (change) => {
     const speed = $("speed");
@@ -1146,8 +1246,12 @@
   $("controls").onkeyup = $("slides").onkeyup = (event) => event.key === " " && event.target.matches("button") && event.preventDefault();
   $("play").onclick = toggle;
   $("home").onclick = keys.Home;
-  $("back").onclick = (event) => step(-1, event.shiftKey ? levels.CHANGE : 0, true);
-  $("step").onclick = (event) => step(1, event.shiftKey ? levels.CHANGE : 0, true);
+  const stepInView = (direction) => (event) => {
+    panes[0].reveal();
+    step(direction, event.shiftKey ? levels.CHANGE : 0, true);
+  };
+  $("back").onclick = stepInView(-1);
+  $("step").onclick = stepInView(1);
   $("position").oninput = () => go(+$("position").value);
   $("help").onclick = () => {
     $("about").open = $("legend").open = true;
@@ -1168,7 +1272,8 @@
   addEventListener("scroll", () => ($("tip").hidden = true));
 
   showPage();
-  open(0);
+  openAddressedSlide();
+  onhashchange = openAddressedSlide;
   onresize = resize;
   darkness.onchange = () => (slide.case || slide.fix ? showSlide(slide) : resize());
   // A frame, as in a notebook, can get its first size after this script has run. Chromium then sends no resize event.
@@ -1176,5 +1281,5 @@
     const observer = new ResizeObserver(() => $("page").clientWidth && (observer.disconnect(), resize()));
     observer.observe($("page"));
   }
-  if (!slide.passages.length && !ownStage && !stillness.matches && !forkHere()) play();
+  if (!slide.passages.length && !slide.stops.length && !ownStage && !stillness.matches && !forkHere()) play();
 })();

@@ -9,10 +9,13 @@ const pictureCanvas = (picture) => paintedCanvas(picture.size, placedSpots(pictu
 /** Return the scale below which a finger would touch two targets. Messages can be too close for any scale. */
 function leastScale(targets) {
   const distances = targets.flatMap((a, at) => targets.slice(0, at).map((b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y))));
-  return Math.min(1.5, data.finger / Math.min(...distances));
+  const finger = phoneScreen.matches && targets.every(({ isTile }) => isTile) ? NARROW_TILE : data.finger;
+  return Math.min(1.5, finger / Math.min(...distances));
 }
 
 const phoneScreen = matchMedia("(max-width: 599px)");
+/** On a phone, a tile can be narrower than a finger, so that the logs fit. A mark counts only once it's confirmed. */
+const NARROW_TILE = 30;
 const GAP = 6;
 
 /** Return a picture whose cards stand below its ring, if they stood beside it. Its first `cardSpots` spots are the cards. */
@@ -92,7 +95,7 @@ class PictureStage {
     const plays = isPlaying && !isEnd;
     const control = (name, text, disabled, ...place) => Object.assign(button("button", () => this.showPlayback(playback, ...place), text), { name, disabled });
     const controls = element(
-      "div.row",
+      "div.row.playback",
       element("span.muted", `${title} ${at + 1} of ${pictures.length}`),
       control("earlier", "Earlier", !at, at - 1),
       isEnd ? control("play", "Replay", false, 0, true) : control("play", plays ? "Pause" : "Play", false, at, !plays),
@@ -100,12 +103,15 @@ class PictureStage {
     );
     this.show(pictures[at], controls);
     if (plays) this.timer = setTimeout(() => this.showPlayback(playback, at + 1, true), PICTURE_MS + WORD_MS * pictures[at].caption.split(" ").length);
+    // What `onPicture` brings into view, such as a verdict, takes the place of this.
+    bringIntoView(this.node);
     onPicture(at, plays);
   }
 
   /** Show the endings of a story as cards, or as diagrams. If these need two sheets, `sheet` selects one. */
   showEndings(story, showsCards = story.prefersCards, sheet = 0) {
     this.stop();
+    bringIntoView(this.node);
     const { endings, diagrams, switches } = story;
     const control = (name, text, ...view) => Object.assign(button("button", () => this.showEndings(story, ...view), text), { name });
     const controls = element(

@@ -15,10 +15,10 @@ function playWrongDecision(stage, story, { question, lead, goOn, endsOnPicture =
   const column = (told, showsEndings = false) => {
     const isOver = told === moves.length;
     return element(
-      "div.own-story",
+      isOver ? "div.own-story" : "div.own-story.unfinished",
       element("p.answered", question),
       element("p.given", words.given),
-      hasPremise && element("p", opening),
+      hasPremise && element("p.opening", opening),
       element("ol", ...moves.slice(0, told).filter(Boolean).map((text) => element("li", text))),
       isOver && !showsEndings && element("p.outcome", endings[0].caption),
       isOver && words.verdict && mistakeLine(words.verdict, story),
@@ -32,11 +32,13 @@ function playWrongDecision(stage, story, { question, lead, goOn, endsOnPicture =
   };
   const sequel = words.verdict ? undefined : compare;
   const onPicture = (index) => {
-    if (index < moves.length) lead(column(index), words.skip, sequel ?? (() => stage.showPlayback(pictures, moves.length)));
-    else if (endsOnPicture) lead(column(index), words.goOn, goOn);
-    else lead(column(index), words.compare ?? words.skip, compare);
+    const told = column(index);
+    if (index < moves.length) lead(told, words.skip, sequel ?? (() => stage.showPlayback(pictures, moves.length)));
+    else if (endsOnPicture) lead(told, words.goOn, goOn);
+    else lead(told, words.compare ?? words.skip, compare);
+    if (index < moves.length) bringIntoView(told, stage.node);
+    else bringIntoView(told.querySelector(".judged, .outcome"), $("main").querySelector(".lead"), told);
   };
   const pictures = { pictures: playback, title: "With your answer: picture", onPicture, sequel };
   stage.showPlayback(pictures, 0, !stillness.matches);
-  stage.node.scrollIntoView({ block: "nearest" });
 }
