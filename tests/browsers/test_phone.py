@@ -116,6 +116,7 @@ def test_the_question_comes_into_view(page):
 @pytest.mark.parametrize("page", ["lesson", "homework"], indirect=True)
 def test_the_cluster_comes_into_view_while_it_plays(page):
     answer(page)
+    pass_real_time(page, 100)
     assert is_in_view(page, ".cluster, .picture")
 
 
@@ -138,8 +139,7 @@ def test_a_reader_who_has_scrolled_is_left_alone(page):
     answer(page)
     page.run("dispatchEvent(new WheelEvent('wheel')); scrollTo(0, document.body.scrollHeight)")
     play_to_stop(page, presses_play=False)
-    pass_real_time(page, 0)
-    assert page.run("return scrollY + innerHeight >= document.documentElement.scrollHeight - 1")
+    assert not is_in_view(page, ".verdict")
 
 
 @pytest.mark.parametrize("page", ["homework"], indirect=True)

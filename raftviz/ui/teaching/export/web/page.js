@@ -1187,6 +1187,9 @@
   }
   const openAddressedSlide = () => open((parseInt(location.hash.slice(1)) || 1) - 1);
 
+  /** On a phone, a text that grows pushes the playing cluster down. */
+  const textObserver = new ResizeObserver(() => playing && panes[0].reveal());
+
   function showSlide(shown) {
     slide = shown;
     ownStage?.stop();
@@ -1197,6 +1200,8 @@
     panes = slide.panes.map((pane) => new Pane(pane));
     textCard = Object.assign(element("section.card.story"), { tabIndex: -1 });
     textCard.setAttribute("aria-live", "polite");
+    textObserver.disconnect();
+    if (slide.lesson) textObserver.observe(textCard);
     captionLine = element("p.talk-caption");
     stopNumber = -1;
     const [only, other] = panes;
