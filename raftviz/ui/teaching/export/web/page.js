@@ -765,7 +765,7 @@
     const story = unseenStory(passage);
     const [text, main] = [element("div"), element("button.read-on.lead")];
     text.setAttribute("aria-live", "polite");
-    ownStage = new PictureStage(element("section.card.own-stage"));
+    ownStage = new PictureStage(element("section.card.own-stage"), true);
     $("main").append(ownStage.node, element("section.card.own-column", text, main));
     const lead = (column, label, run) => {
       if (text.contains(document.activeElement)) main.focus({ preventScroll: true });
@@ -1213,7 +1213,7 @@
     write($("title"), slide.title);
     $("controls").hidden = $("legend").hidden = !slide.hasCluster;
     $("position").max = slide.duration;
-    for (const control of $("controls").children) control.disabled = only.times.length < 2 && !slide.duration;
+    for (const control of $("controls").children) control.disabled = only.times.length < 2 && !slide.duration && slide.stops.length < 2;
     playing = false;
     moveTo(0, only, 0);
     showStory();
