@@ -36,7 +36,7 @@ Read in this order:
 1. ``class_plan`` reads the file, and ``slide_runs`` reads the directives of a slide run.
 2. ``preparation`` builds a ``prepared_slide``, with ``lesson_stops`` or ``slide_run_stops``.
 3. ``stop_names`` and ``stop_choices`` let a teacher choose the stops. ``slide_text`` has the text of each.
-4. For exports, read ``stop_pages``. For polls, read ``class_question`` and ``class_vote``.
+4. For exports, read ``stop_pages`` and ``talk_page``. For polls, read ``class_question`` and ``class_vote``.
 5. From a played story to slides or a lesson: ``story_outline``, ``story_draft``, ``story``, ``story_lesson``.
    The editor is in ``ui.teaching.slides.editor``.
 6. ``chapters`` presents a run without a plan: each bookmark begins a slide. ``chapter_choices`` proposes

@@ -7,7 +7,6 @@ import attrs
 from raftviz.core.session.session import Session
 from raftviz.teaching.lessons.sharing.shared_run import CaptionedStop, SharedRun
 from raftviz.teaching.slides.chapters import chapters_of
-from raftviz.teaching.slides.stop_choices import StopChoices
 
 
 def adding_talk_stops(run: SharedRun) -> Generator[None, None, SharedRun]:
@@ -23,6 +22,6 @@ def adding_talk_stops(run: SharedRun) -> Generator[None, None, SharedRun]:
     for chapter in chapters_of(session):
         slide = yield from chapter.preparing()
         stops += slide.captioned_stops(slide.stops)
-        if chapter.opening or chapter.captions or slide.choices != StopChoices():
+        if chapter.opening or chapter.captions or chapter.marks is not None:
             is_talk = True
     return attrs.evolve(run, stops=tuple(stops)) if is_talk else run
