@@ -60,6 +60,13 @@ class ShownBox:
     lines: Mapping[str, str] = attrs.field(factory=dict)
     """This run's values, by the id of the rule."""
     deciding: str = ""
+    is_whole: bool = False
+    """Whether the box keeps all its words, even if its text then gets small."""
+
+    @classmethod
+    def whole(cls, name: str) -> "ShownBox":
+        """Return the box with this name for a slide that shows nothing else."""
+        return cls(BOXES[name], is_whole=True)
 
     @property
     def title(self) -> str:

@@ -42,7 +42,7 @@ from raftviz.teaching.lessons.running.step_progress import StepProgress
 from raftviz.teaching.lessons.sharing.picture_pages import PicturePage, shown_page
 from raftviz.teaching.lessons.sharing.slider_texts import result_text
 from raftviz.teaching.slides import page_topics
-from raftviz.teaching.slides.figure_boxes import BOXES, ShownBox, box_at, hides_figure
+from raftviz.teaching.slides.figure_boxes import ShownBox, box_at, hides_figure
 from raftviz.teaching.slides.page_topics import PageTopic
 from raftviz.teaching.slides.prepared_slide import ExportedPicture, PreparedSlide, Stop
 from raftviz.teaching.slides.slide_pictures import ExportedSlide
@@ -176,7 +176,7 @@ def _box(slide: PreparedSlide, stop: Stop) -> ShownBox | None:
     """Return the box of Figure 2 for the stop at which the session is."""
     session, name = slide.session, slide.figure_at(stop)
     if slide.shows_only_figure:
-        return ShownBox(BOXES[name])
+        return ShownBox.whole(name)
     if not name or hides_figure(session.moment):
         return None
     return box_at(session.moment, shown_caption(session, session.told_moment), name)

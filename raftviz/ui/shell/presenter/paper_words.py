@@ -5,7 +5,7 @@ from PySide6.QtCore import QEvent, QObject, QRectF
 from PySide6.QtGui import QPainter, QPaintEvent, QTextDocument
 from PySide6.QtWidgets import QWidget
 
-from raftviz.teaching.slides.figure_boxes import BOXES, RUNNING, ShownBox, box_at, hides_figure
+from raftviz.teaching.slides.figure_boxes import RUNNING, ShownBox, box_at, hides_figure
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.layouts import column_layout
 from raftviz.ui.base.widgets.overlay import Overlay
@@ -135,7 +135,7 @@ class PaperWords(QObject):
             if controller.has_paper_words:
                 self.toggle_names()
         is_alone = slide is not None and slide.shows_only_figure
-        self.alone.show_box(ShownBox(BOXES[self._planned]) if is_alone else None)
+        self.alone.show_box(ShownBox.whole(self._planned) if is_alone else None)
         (self._cover.cover if is_alone else self._cover.hide)()
         has_room = self._plans.is_presenting and (show is None or show.shows_cluster)
         is_shown = self.has_figure and has_room and not self._is_secret

@@ -60,6 +60,8 @@ def _wordings(box: ShownBox) -> Iterator[str]:
     rules = [rule for chapter in box.chapters for rule in chapter.rules]
     ids, steps = [rule.id for rule in rules], [rule.id for rule in rules if not rule.fields]
     yield _html(box, ids, ids)
+    if box.is_whole:
+        return
     yield _html(box, ids, steps)
     yield _html(box, ids, [id_ for id_ in steps if id_ in box.lines])
     yield _html(box, ids, [box.deciding])

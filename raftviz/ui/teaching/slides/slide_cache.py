@@ -16,7 +16,7 @@ from raftviz.teaching.lessons.running.step_progress import Poll
 from raftviz.teaching.lessons.sharing.picture_pages import PictureSide
 from raftviz.teaching.slides.chapters import TalkChapter, whole_talk
 from raftviz.teaching.slides.class_plan import Slide
-from raftviz.teaching.slides.figure_boxes import BOXES, ShownBox
+from raftviz.teaching.slides.figure_boxes import ShownBox
 from raftviz.teaching.slides.preparation import preparing
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, SlideError
 from raftviz.teaching.slides.slide_pictures import SlidePicture, moved_page_warning, page_titles
@@ -226,7 +226,7 @@ def _preview(title: str, prepared: PreparedSlide) -> QPixmap:
     if (state := prepared.stops[0].state) and (study := state.current.study):
         return page_picture(StopPage(title, result=run_study(study, study.start)), PREVIEW, LIGHT)
     if prepared.shows_only_figure:
-        box = ShownBox(BOXES[prepared.stops[0].name])
+        box = ShownBox.whole(prepared.stops[0].name)
         return page_picture(StopPage(title, box=box), PREVIEW, LIGHT)
     cursor = prepared.session.second_cursor()
     cursor.restore_cursor(prepared.stops[0].cursor)

@@ -14,7 +14,8 @@ class SwitchButton(QPushButton):
     """Shows the key and the state of a command. While it's off, it's as quiet as a link."""
 
     def __init__(self, command: str, action: QAction) -> None:
-        super().__init__(f"{action.iconText()}  ({action.shortcut().toString()})", checkable=True)
+        super().__init__(f"{action.iconText()}  ({action.shortcut().toString()})")
+        self.setCheckable(True)
         self._action = action
         self.setObjectName(command)
         self.setToolTip(action.statusTip())
