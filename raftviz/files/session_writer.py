@@ -12,7 +12,7 @@ simulation continues, because it is a copy of all data that can change.
 ``SessionWriter`` keeps the lines that it has written. So it is fast to save a session again.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 import attrs
 
@@ -26,7 +26,7 @@ from raftviz.core.scenario.tokens import MAX_LINE
 from raftviz.core.scenario.variant_codes import with_codes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
-from raftviz.core.session.later_actions import repeat_marks
+from raftviz.core.session.later_actions import has_left_steps
 from raftviz.core.session.session import Session
 from raftviz.core.session.stop_marks import as_bookmarks
 from raftviz.core.session.undo import Cursor, free_name
@@ -121,8 +121,9 @@ def outline_of(session: Session) -> Outline:
             start_us = line.place_at(line.start, next(forks, 0))
             line.start_us = line.parent.place_at(line.start, start_us)
         lines[branch] = line
-    reserved = *as_bookmarks(session.stop_marks), *repeat_marks(session)
-    marks = *session.bookmarks, *reserved, *session.narration.written
+    if session.bookmarks:
+        _mark_repeat_offers(session, lines.values())
+    marks = *session.bookmarks, *as_bookmarks(session.stop_marks), *session.narration.written
     for mark in sorted(marks, key=lambda mark: (mark.count, mark.time_us)):
         if found := _find_place(mark.place, tree, lines):
             home, _, time_us = found
@@ -138,6 +139,20 @@ def outline_of(session: Session) -> Outline:
         others = tuple(line for line in every if line is not shown)
         compared = _nearest(session.compared.branch, others)
     return Outline(_quotable(session.title), every, look, compared, session.is_right)
+
+
+def _mark_repeat_offers(session: Session, lines: Iterable[BranchOutline]) -> None:
+    """Put a reserved bookmark after the first action of each branch that can repeat later actions."""
+    for number, line in enumerate(lines):
+        branch, count = line.branch, line.start + 1
+        if (
+            line.parent
+            and count <= line.length
+            and has_left_steps(session, branch, line.parent.branch)
+        ):
+            line.marks.append(
+                Bookmark(branch, count, branch.time_at(count), f"raftviz repeat {number}")
+            )
 
 
 def _find_place(

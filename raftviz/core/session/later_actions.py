@@ -1,7 +1,5 @@
 """Find the actions and bookmarks that the user left behind by acting in the past."""
 
-from collections.abc import Iterator
-
 import attrs
 
 from raftviz.core.session.bookmarks import Bookmark
@@ -27,13 +25,9 @@ def later_steps(session: Session) -> list[LaterStep]:
     return _steps_after(session, session.branch)
 
 
-def repeat_marks(session: Session) -> Iterator[Bookmark]:
-    """Yield the bookmarks with which a talk's file remembers the branches that have something to repeat."""
-    branches = session.history.visible if session.bookmarks and session.changed_pasts else ()
-    for number, branch in enumerate(branches, 1):
-        count = branch.original.fork + 1  # Right after the action that changed the past.
-        if count <= len(branch) and _steps_after(session, branch):
-            yield Bookmark(branch, count, branch.time_at(count), f"raftviz repeat {number}")
+def has_left_steps(session: Session, branch: Branch, old: Branch) -> bool:
+    """Return whether an action in the past of ``old`` opened ``branch``, and left something to repeat."""
+    return any(step.moment.branch is old for step in _steps_after(session, branch)[:1])
 
 
 def _steps_after(session: Session, branch: Branch) -> list[LaterStep]:

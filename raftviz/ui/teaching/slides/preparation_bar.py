@@ -1,6 +1,6 @@
 """The buttons with which a lecturer prepares a demo: start a chapter, let the cluster react, and edit the slides."""
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from raftviz.core.session import edits
@@ -55,6 +55,8 @@ class PreparationBar(QWidget):
         for signal in (controller.state_changed, self._new_chapter.enabledChanged):
             signal.connect(self._follow)
         controller.edits.edited.connect(self._aim_again)
+        if controller.session.is_demo:  # The app was started with its file.
+            QTimer.singleShot(0, self, self._follow)
 
     @guarded
     def _follow(self, *_: object) -> None:
