@@ -25,7 +25,7 @@ from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.slides.slide_runs import SlideRun
 from raftviz.teaching.slides.stop_choices import StopChoices
 from raftviz.teaching.slides.story_outline import user_actions
-from raftviz.teaching.slides.story_steps import STEP_NAME, outlining, step_sentence
+from raftviz.teaching.slides.story_steps import STEP_NAME, outlining, state_sentence, step_sentence
 
 _TITLES: dict[type, str] = {
     acts.Request: "A client's request",
@@ -99,6 +99,8 @@ class TalkChapter(Slide):
             if self.captions
             else choices.of_events(self.start, cursors)
         )
+        if not self.opening:  # The last event belongs to the previous chapter.
+            first = Stop(self.start, sentence=state_sentence(self.session, self.start))
         opening = None
         if self.opening != self.bookmark.caption:
             opening = attrs.evolve(choices.of_caption(self.start), is_kept=True)

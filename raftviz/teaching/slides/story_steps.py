@@ -29,7 +29,8 @@ from raftviz.core.sim.actions.types import (
     Whiteboard,
 )
 from raftviz.core.sim.events import ActionPerformed
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Moment, Record
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.extensions.reasons import LEAVE_CLUSTER
@@ -143,10 +144,24 @@ def step_sentence(
         if is_brief and cursor.count
         else None
     )
-    if told and told.kind is MilestoneKind.COMMIT and not told.entries[-1].command:
+    if told and told.kind is MilestoneKind.COMMIT and _commits_no_op(cursor.branch[told.number]):
         phrase = phrase.items[0]
     label = next((part for part in phrase.walk() if part == ACTION_LABEL), ACTION_LABEL)
     return str(phrase.replaced(label, "We "))
+
+
+def state_sentence(session: Session, cursor: Cursor) -> str:
+    """Describe the cluster at a position, whatever has just happened."""
+    moment = slide_moment(session, cursor)
+    return str(paragraph(state_caption(moment).phrase, *_waiting_clients(moment)))
+
+
+def _commits_no_op(record: Record) -> bool:
+    if not isinstance(record.after, Host):
+        return False
+    server = record.after.server
+    entries = server.log.slice(server.commit_index, server.commit_index)
+    return any(not entry.command for entry in entries)
 
 
 def _step_text(session: Session, moment: Moment, *, is_before_vote: bool) -> Text:

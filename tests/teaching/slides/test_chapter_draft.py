@@ -172,3 +172,11 @@ def test_an_accepted_offer_to_repeat_does_not_return(run):
     write_in_the_past(run)
     repeat(run)
     assert not later_steps(reopened(run))
+
+
+def test_a_commit_through_a_no_op_is_told_without_it():
+    text = DEMO.replace("run 200ms", "run 28ms").replace('bookmark "A crash"\n', "")
+    session = Session.of_scenario(parse_scenario(text))
+    before = str(told(session))
+    draft_of(session).accept()
+    assert ("no-op" in before, "no-op" in str(told(session))) == (True, False)
