@@ -83,6 +83,10 @@ class ProjectedBar(WhatIfBar):
             self._follow_text()
         return False
 
+    def _has_switches(self) -> bool:
+        """Beside the switches, a message's fields would be too small to read. Their keys still work."""
+        return super()._has_switches() and self._controller.selected_flight is None
+
     def _offer_questions(self) -> None:
         text = self._audience.slide_text
         if text and text.hides_picture:  # The teacher needs the picture to choose an action.

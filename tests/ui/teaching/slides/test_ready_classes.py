@@ -12,6 +12,7 @@ from raftviz.teaching.slides.class_plan import ENDING, read_plan
 from raftviz.teaching.slides.slide_pictures import picture_files
 from raftviz.tools.search.verdict.adapted import WITHOUT_NO_OP
 from raftviz.ui.home.tiles import Tile
+from raftviz.ui.shell.presenter.projected_bar import ProjectedBar
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.slides.what_if.another_rule import show_change
 from tests.teaching.slides.prepared_slides import prepared
@@ -44,6 +45,18 @@ def test_a_ready_talk_shows_its_minutes(person: Person) -> None:
 def test_a_slide_about_logs_gives_them_the_whole_stage(person: Person) -> None:
     present_slide(person, "The leader repairs the logs")
     assert person.window.stage.logs.width() == person.window.stage.width()
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_the_switches_leave_their_room_to_the_fields_of_a_message(person: Person) -> None:
+    show, shown = present_slide(person, "An election"), []
+    (bar,) = person.window.findChildren(ProjectedBar)
+    for stop in (0, 1, 3):
+        show.open(show.number, stop)
+        QApplication.processEvents()
+        shown.append((bar.fields.isVisible(), any(it.isVisible() for it in bar.switches.values())))
+    assert shown == [(False, True), (True, False), (False, True)]
 
 
 @pytest.mark.usefixtures("one_screen")

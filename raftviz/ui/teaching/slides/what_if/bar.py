@@ -132,6 +132,7 @@ class WhatIfBar(QWidget):
             detours.changed,
             pointer.changed,
             show.slide_shown,
+            context.controller.selection_changed,
             context.controller.state_changed,
             context.controller.playback_changed,
         ):
