@@ -186,8 +186,6 @@ def shared_talk(session: Session, title: str) -> list[SharedRun]:
     runs, shown = [], Session(session.history, session.checker, title)
     for chapter in chapters_of(session):
         slide = result_of(chapter.preparing(shown))
-        sentences = {stop.name: stop.sentence for stop in slide.stops}
-        slide.choices = attrs.evolve(slide.choices, sentences=sentences)
         slide.restore(slide.stops[0])
         runs += slide.shared_runs(chapter.title)
     return runs
