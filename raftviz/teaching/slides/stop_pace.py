@@ -18,6 +18,9 @@ _WANTED_S = 2.5
 _MOST_HASTE = 6.0
 """The eye cannot follow faster messages, so very many moves take longer than ``_WANTED_S``."""
 
+_MOST_DIAGRAM_HASTE = 2.0
+"""In a diagram, each arrow gets half a second, so that a class can read its label."""
+
 _REST_HASTE = 4.0
 """How many times faster than the messages the rest between two moves passes."""
 
@@ -34,7 +37,7 @@ class StopPace:
     haste: float
 
     @classmethod
-    def between(cls, start: Cursor, stop: Cursor) -> "StopPace":
+    def between(cls, start: Cursor, stop: Cursor, *, is_diagram: bool = False) -> "StopPace":
         """Return the pace from a position to a later stop."""
         branch = stop.branch
         last_us = max(start.time_us, branch.time_at(stop.count))
@@ -43,7 +46,8 @@ class StopPace:
         for count in range(start.count, stop.count):
             gap_us = branch.time_at(count + 1) - max(start.time_us, branch.time_at(count))
             length_us += gap_us / _rest_haste(branch, count)
-        return cls(stop, end_us, min(max(1.0, length_us / MOVE_SPEED / _WANTED_S), _MOST_HASTE))
+        most = _MOST_DIAGRAM_HASTE if is_diagram else _MOST_HASTE
+        return cls(stop, end_us, min(max(1.0, length_us / MOVE_SPEED / _WANTED_S), most))
 
     def haste_at(self, count: int) -> float:
         """Return how many times faster than *Auto* speed playback is after this number of events."""

@@ -196,9 +196,16 @@ class Stage(QWidget):
         has_diagram = self._moment is not None and diagram_of(self._moment) is not None
         return has_diagram and not (self.is_pointing or self.canvas.planner.is_active)
 
-    def _show_diagram(self) -> None:
+    def page_ends(self, moment: Moment) -> list[int]:
+        """Return the number of events at the end of each earlier page of a moment's diagram."""
+        if diagram_of(moment) is None:
+            return []
+        self._show_diagram(is_needed=True)
+        return self.diagram.page_ends(moment) if self.diagram else []
+
+    def _show_diagram(self, *, is_needed: bool = False) -> None:
         is_shown = self.shows_diagram
-        if is_shown and self.diagram is None:
+        if (is_shown or is_needed) and self.diagram is None:
             from raftviz.ui.stage.diagram.widgets.staged_view import StagedDiagramView  # noqa: PLC0415 - slow to import
 
             self.diagram = StagedDiagramView(self._theme)

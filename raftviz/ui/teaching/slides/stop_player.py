@@ -1,4 +1,7 @@
-"""Puts the run of a slide on the stage, and plays it from stop to stop."""
+"""Puts the run of a slide on the stage, and plays it from stop to stop.
+
+It also rests at the end of each page of a diagram. These rests depend on the screen, so no plan stores them.
+"""
 
 from collections.abc import Callable
 
@@ -6,6 +9,7 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz.core.compare.event_differences import Side
 from raftviz.core.session.selection import Picked
+from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.session.undo import Cursor
 from raftviz.files.session_file import SessionFile
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, SlideError, Stop
@@ -14,6 +18,7 @@ from raftviz.teaching.slides.story_steps import STEP_NAME
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import as_sentence
+from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.wrong_answer import WrongAnswerSlot
 
@@ -40,12 +45,17 @@ class StopPlayer(QObject):
         self._controller = controller = context.controller
         self._lessons, self._filing = context.get(LessonController), context.get(DocumentController)
         self._shown, self._visible, self._wrong_answer = shown, visible, wrong_answer
+        self._stage, self._preferences = context.get(Stage), context.preferences
         self.arranged_panels: tuple[str, ...] = ()
         """The value of ``panels`` for which the window is arranged."""
         self.index = 0
         """The index of the last stop that the class has seen."""
         self.target: int | None = None
         """The index of the stop to which the run is playing."""
+        self._page: Stop | None = None
+        """The end of a diagram's page, if playback rests there before it reaches ``target``."""
+        self._rest: tuple[Cursor, int] | None = None
+        """The end of the page at which the run last rested, and the index of the stop after it."""
         self._pace: StopPace | None = None
         """The pace of this playback, if it shows moves of the whiteboard."""
         wrong_answer.closed.connect(self.restore_view)
@@ -61,7 +71,7 @@ class StopPlayer(QObject):
         if (shown := self._shown()) is None or shown.session is not self._controller.session:
             return None
         if shown.session.playback.playing:
-            return None if self.target is None else shown.stops[self.target]
+            return None if self.target is None or self._page else shown.stops[self.target]
         return shown.current_stop
 
     @property
@@ -94,6 +104,7 @@ class StopPlayer(QObject):
             pass
         self._has_stop(prepared, index)
         last = len(prepared.stops) - 1
+        self._rest = None
         self.index = last if index == LAST_STOP else min(index, last)
         prepared.session.spoilers.is_slide = True
         prepared.restore(prepared.stops[self.index])
@@ -172,7 +183,9 @@ class StopPlayer(QObject):
         before = Stop(shown.session.cursor, shown.run.state if shown.run else None)
         is_at_stop = here == position_of(shown, shown.stops[self.index])
         index = self.index + by
-        if not is_at_stop:
+        if self._rest and self._rest[0] == before.cursor:
+            index = self._rest[1] if by > 0 else self._rest[1] - 1
+        elif not is_at_stop:
             index = 0
             while self._has_stop(shown, index) and position_of(shown, shown.stops[index]) <= here:
                 index += 1
@@ -181,38 +194,78 @@ class StopPlayer(QObject):
                     2 if index > 0 and position_of(shown, shown.stops[index - 1]) == here else 1
                 )
         exists = self._has_stop(shown, index)
+        if by > 0:
+            pages = (
+                it for it in self._pages(shown, index) if it.cursor.count > before.cursor.count
+            )
+        else:
+            earlier = reversed(self._pages(shown, index + 1))
+            pages = (it for it in earlier if it.cursor.count < before.cursor.count)
+        page = next(pages, None)
         shown.restore(before)
         if exists and by > 0 and _leads_to(before, shown.stops[index]):
-            self._play(shown, index)
+            self._play(shown, index, page)
+        elif page:
+            self._arrive(shown, index if by > 0 else index + 1, page)
         elif exists:
             self._arrive(shown, index)
-        return exists
+        return exists or page is not None
 
-    def _play(self, shown: PreparedSlide, index: int) -> None:
+    def _pages(self, shown: PreparedSlide, index: int) -> list[Stop]:
+        """Return the ends of the pages that a diagram fills on the way to a stop. This can move the session."""
+        if not (shown.session.spoilers.add_diagram and 0 <= index < len(shown.stops)):
+            return []
+        stop, previous = shown.stops[index], shown.stops[index - 1] if index else None
+        if previous and not _leads_to(previous, stop):
+            return []
+        shown.restore(stop)
+        branch, state = stop.cursor.branch, stop.approach or (previous or stop).state
+        return [
+            Stop(Cursor(branch, count, branch.time_at(count)), state)
+            for count in self._stage.page_ends(shown.session.moment)
+            if previous is None or count > previous.cursor.count
+        ]
+
+    def turn_to_first_page(self) -> None:
+        """If the diagram of the first stop needs several pages, show the first one."""
+        if (shown := self._visible()) and (pages := self._pages(shown, 0)):
+            self._arrive(shown, 0, pages[0])
+
+    def _play(self, shown: PreparedSlide, index: int, page: Stop | None) -> None:
         stop, start = shown.stops[index], shown.session.cursor
-        shown.restore(Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach))
+        state = shown.run.state if shown.run else None
+        shown.restore(stop)
+        is_diagram = diagram_of(shown.session.moment) is not None
+        if is_diagram and self._preferences.reduced_motion:
+            self._arrive(shown, index, page)
+            return
+        shown.restore(
+            Stop(Cursor(stop.cursor.branch, start.count, start.time_us), stop.approach or state)
+        )
         if shown.run is not None:
             shown.run.view.next_stop = stop.state
         self._lessons.follower.is_paused = True
         self._refresh(shown)
-        self.target = index
+        self.target, self._page = index, page
         network = shown.session.history.network_at(stop.cursor.branch, stop.cursor.count)
         if shown.session.is_on_whiteboard and network.is_whiteboard:
-            self._pace = StopPace.between(start, stop.cursor)
+            self._pace = StopPace.between(start, (page or stop).cursor, is_diagram=is_diagram)
         self._controller.play()
 
     def _follow(self) -> None:
         """Pause when the run has reached the next stop."""
         if (shown := self._shown()) is None or (target := self.target) is None:
             return
-        end_us = self._pace.end_us if self._pace else shown.stops[target].cursor.time_us
+        end_us = (self._page or shown.stops[target]).cursor.time_us
+        if self._pace:
+            end_us = self._pace.end_us
         if shown.session.time_us >= int(end_us):
-            self._arrive(shown, target)
+            self._arrive(shown, target, self._page)
         elif not shown.session.playback.playing:
             self.stop_playing()
         elif self._pace:  # Moves that the stop's text sums up take only a few seconds.
             stop, is_auto = self.stop, self._controller.session.playback.speed is None
-            if is_auto and stop and (stop.sentence or stop.state):
+            if is_auto and (self._page or (stop and (stop.sentence or stop.state))):
                 shown.session.playback.haste = self._pace.haste_at(shown.session.count)
         elif any(STEP_NAME.fullmatch(stop.name) for stop in shown.stops):
             playback = shown.session.playback
@@ -222,22 +275,25 @@ class StopPlayer(QObject):
         """If the run is playing to a stop, show it at once. Return whether the class sees a difference."""
         if (shown := self._shown()) is None or self.target is None:
             return False
-        is_unseen = self._pace and _looks_like(shown, shown.stops[self.target])
-        self._arrive(shown, self.target)
+        is_unseen = self._pace and _looks_like(shown, self._page or shown.stops[self.target])
+        self._arrive(shown, self.target, self._page)
         return not is_unseen
 
     def stop_playing(self) -> None:
         """Give up the stop to which the run is playing."""
-        self.target, self._pace, self._lessons.follower.is_paused = None, None, False
+        self.target = self._page = self._pace = None
+        self._lessons.follower.is_paused = False
         if (shown := self._shown()) is not None:
             shown.session.playback.haste = 1.0
 
-    def _arrive(self, shown: PreparedSlide, index: int) -> None:
+    def _arrive(self, shown: PreparedSlide, index: int, page: Stop | None = None) -> None:
         self.stop_playing()
         self.focus_own_side()
-        self.index = index
+        self._rest = (page.cursor, index) if page else None
+        if page is None:
+            self.index = index
         selected = shown.selected
-        shown.restore(shown.stops[index])
+        shown.restore(page or shown.stops[index])
         self._refresh(shown)
         self._follow_panels()
         # A decision clears the selection.

@@ -60,10 +60,17 @@ class StagedDiagramView(DiagramView):
         self._now = self._present = moment
         self._show_page()
 
+    def page_ends(self, moment: Moment) -> list[int]:
+        """Return the number of events at the end of each page before that of a moment."""
+        return [it.panels[0].places.diagram.scope.end.count for it in self._pages_at(moment)[:-1]]
+
+    def _pages_at(self, moment: Moment) -> list[DiagramSheet]:
+        growing = self._growing(self.width(), self._row_top, self.font().family(), self._sizes.font)
+        return growing.pages_at(moment, self._violations)
+
     @property
     def _pages(self) -> list[DiagramSheet]:
-        growing = self._growing(self.width(), self._row_top, self.font().family(), self._sizes.font)
-        return growing.pages_at(self._now, self._violations) if self._now else []
+        return self._pages_at(self._now) if self._now else []
 
     @property
     def sheet(self) -> DiagramSheet | None:
