@@ -90,7 +90,10 @@ class ClassQuestion:
 
     def what_if(self, value: float) -> str:
         """Return the title above the story of an answer."""
-        return f"What if the answer is “{answer_prose(self.question, value)}”?"
+        answer = answer_prose(self.question, value)
+        if not (answer.startswith("“") and answer.endswith("”")):
+            answer = f"“{answer}”"
+        return f"What if the answer is {answer}?"
 
     def verdict(self, value: float) -> str:
         """Say whether an answer is right, and why."""

@@ -1,9 +1,9 @@
 """Choose the one text that a class reads at a stop of a slide.
 
 The teacher's sentence replaces the lesson's texts. Otherwise, the class reads only what the lesson has added
-since the previous stop. If all texts of a slide are short, they stand below the picture. If any stop has a
-question or a long text, all of them stand beside it, so that the picture keeps its place.
-Beside small cards, short texts get a narrow column.
+since the previous stop. Captions stand in a band below the picture, so that a class always finds them in
+one place. Questions, sliders, lists and long texts stand in a column beside the picture. If one stop needs
+the column, all stops have it, so that the picture keeps its place. Beside small cards, it can be narrow.
 """
 
 import re
@@ -48,6 +48,9 @@ _SHORT_ANSWER = 10
 _NARROW_COLUMN, _COLUMN, _WIDE_COLUMN = 0.22, 0.3, 0.52
 """The widths of the column, as fractions of the slide's width."""
 
+NO_CAPTION = " "
+"""Leaves the band blank. An empty caption would tell the last event."""
+
 _SENTENCE_START = re.compile(rf"{SENTENCE_END.pattern}|(?=\n\n|\n[-*] )")
 
 
@@ -80,7 +83,7 @@ class SlideText:
     step: StepProgress | None = attrs.field(default=None, eq=False, repr=False)
     """The progress of the lesson at this stop."""
     frame: "SlideFrame | None" = attrs.field(default=None, repr=False)
-    """What the stops share, if their texts are beside the picture."""
+    """What the stops share, if they have a column."""
 
     @property
     def asked(self) -> Question | None:
@@ -97,9 +100,14 @@ class SlideText:
 
     @property
     def is_beside(self) -> bool:
-        """Whether the text is beside the picture, so that no sentence is below it."""
+        """Whether a text is beside the picture."""
         has_text = self.sentence or self.blocks or self.explains or self.tells_events
         return bool(has_text) or self.move is not None
+
+    @property
+    def own_words(self) -> str:
+        """The plain text of the stop, wherever it stands."""
+        return self.sentence or self.given_caption.strip()
 
     @property
     def shows_case(self) -> bool:
@@ -108,8 +116,15 @@ class SlideText:
 
     @property
     def has_column(self) -> bool:
-        """Whether anything is beside the picture."""
-        return self.is_beside or self.question is not None
+        """Whether the picture leaves room for a column, which can be empty at this stop."""
+        return self.is_beside or self.question is not None or self.frame is not None
+
+    @property
+    def has_band(self) -> bool:
+        """Whether the band for the caption is below the picture."""
+        if self.hides_picture:
+            return False
+        return not self.is_beside or (self.frame is not None and self.frame.has_band)
 
     @property
     def is_narrow(self) -> bool:
@@ -128,13 +143,13 @@ class SlideText:
         """The sentence about the last event, in the place of this text."""
         if self.hides_picture or not self.has_column:
             return SlideText()
-        return SlideText(tells_events=True, is_wide=self.is_wide, frame=self.frame)
+        return SlideText(tells_events=not self.has_band, is_wide=self.is_wide, frame=self.frame)
 
     def holds_at(self, positions: tuple[int, ...]) -> bool:
         """Return whether the text fits these sliders. One of several sentences fits only its own stop."""
         step, texts = self.step, self.frame.texts if self.frame else ()
-        sentences = {text.sentence for text in texts if text.sentence and text.question is None}
-        if step is None or step.study is None or not self.sentence or len(sentences) < 2:
+        sentences = {text.own_words for text in texts if text.own_words and text.question is None}
+        if step is None or step.study is None or not self.own_words or len(sentences) < 2:
             return True
         return positions == (step.slider_positions or step.study.start)
 
@@ -144,8 +159,10 @@ class SlideFrame:
     """The room for the texts of a slide. In a whole lesson, each step has its own frame."""
 
     texts: tuple[SlideText, ...]
-    """The texts of all stops, as they stand beside the picture."""
+    """The texts of all stops, as they stand if the slide has a column."""
     has_column: bool
+    has_band: bool
+    """Whether the captions stay below the picture even if there's a column."""
     is_wide: bool
     is_short: bool
     """Whether all texts fit into a narrow column."""
@@ -155,18 +172,20 @@ def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
     """Return the frame for the step with this index. A slide run has only step 0."""
     stops, source = slide.stops_of_step(number), slide.rehearsal or slide
     texts = [_own_text(source, stop) for stop in stops]
-    # Many rows are high and narrow, so they leave more room beside them than below them.
-    has_many_rows = slide.session.is_on_whiteboard and slide.session.history.most_servers > 3
-    is_narrow = (slide.picture != "stage" or has_many_rows) and not slide.diagram_at
-    has_column = (
-        len(slide.steps) > 1
-        or source.has_list
-        or (is_narrow and any(stop.sentence for stop in stops))
-        or any(map(_needs_column, texts))
+    has_column = len(slide.steps) > 1 or source.has_list or any(map(_needs_column, texts))
+    has_band = (
+        slide.has_cluster
+        and (slide.slide_run is not None or any(stop.sentence for stop in stops))
+        and not source.has_list
+        and all(width_in_letters(stop.sentence) <= _LONGEST_CAPTION for stop in stops)
     )
-    is_wide = any(_is_wide(slide, text) for text in texts if not text.hides_picture)
-    beside = tuple(map(_in_column, texts))
-    return SlideFrame(beside, has_column, is_wide, all(_is_short(slide, text) for text in beside))
+    placed = tuple(
+        _with_column(text, stop, has_band=has_band) for text, stop in zip(texts, stops, strict=True)
+    )
+    measured = placed if has_band else texts
+    is_wide = any(_is_wide(slide, text) for text in measured if not text.hides_picture)
+    is_short = all(_is_short(slide, text) for text in placed)
+    return SlideFrame(placed, has_column, has_band, is_wide, is_short)
 
 
 def step_number(slide: PreparedSlide, stop: Stop | None) -> int:
@@ -183,7 +202,8 @@ def slide_text(
     text, frame = _own_text(slide, stop), frame or slide_frame(slide, step_number(slide, stop))
     is_comparison = slide.session.compared is not None  # Two pictures leave no room for a column.
     if _needs_column(text) or (frame.has_column and not is_comparison):
-        return attrs.evolve(_in_column(text), is_wide=frame.is_wide, frame=frame)
+        text = _with_column(text, stop, has_band=frame.has_band)
+        return attrs.evolve(text, is_wide=frame.is_wide, frame=frame)
     return text
 
 
@@ -222,9 +242,15 @@ def _needs_column(text: SlideText) -> bool:
     return text.has_column or has_sliders or width_in_letters(text.given_caption) > _LONGEST_CAPTION
 
 
-def _in_column(text: SlideText) -> SlideText:
-    text = attrs.evolve(text, given_caption="", sentence=text.sentence or text.given_caption)
-    return attrs.evolve(text, tells_events=not text.is_beside)
+def _with_column(text: SlideText, stop: Stop | None, *, has_band: bool) -> SlideText:
+    """Divide a text between the column and the band. A lesson's own words always go into the column."""
+    text = attrs.evolve(text, given_caption="", sentence=text.own_words)
+    if not has_band or text.hides_picture:
+        return attrs.evolve(text, tells_events=not text.is_beside)
+    if stop and stop.sentence:
+        return attrs.evolve(text, given_caption=stop.sentence, sentence="")
+    is_silent = text.is_beside or (text.step and (text.step.study or text.step.question))
+    return attrs.evolve(text, given_caption=NO_CAPTION if is_silent else "")
 
 
 def _text(slide: PreparedSlide, stop: Stop | None, step: StepProgress | None) -> SlideText:

@@ -193,6 +193,10 @@ class Places(QWidget):
         # A bar that appears resizes the frame at once, so the room must be free by then.
         self._play_bar.setVisible(self._has_play_bar and not is_left_out)
 
+    def put_below_all(self, widget: QWidget) -> None:
+        """Give a widget the whole width below the stage and the side column."""
+        self._layout.insertWidget(1, widget)
+
     def reserve_below_stage(self, height: int) -> None:
         """Leave this height in pixels empty, so that the stage keeps its size when the drawer opens."""
         self._reserved_height = height

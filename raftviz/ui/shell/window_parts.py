@@ -150,6 +150,15 @@ class WindowParts(QtWidgets.QMainWindow):
         self.places.stage_frame.column.addWidget(self.preparation_bar)
         self.canvas.planner.toggled.connect(self.place_caption)
 
+    def widen_caption(self, *, is_wide: bool) -> None:
+        """Put the caption below the stage and all panels, as on a slide, or only below the stage."""
+        if is_wide:
+            self.places.put_below_all(self.below_stage)
+        else:
+            self.places.stage_frame.column.addWidget(self.below_stage)
+        margin = self.places.stage_frame.column.contentsMargins().left() if is_wide else 0
+        self.below_stage.setContentsMargins(margin, 0, margin, 0)
+
     def place_caption(self) -> None:
         """Show the caption, unless the stage of a lesson or the bar for a planned partition takes its room."""
         self.below_stage.setHidden(self.canvas.is_in_lesson or self.canvas.planner.bar_height > 0)

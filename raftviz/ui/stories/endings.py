@@ -20,7 +20,7 @@ from raftviz.ui.stories.diagram_switch import DiagramSwitch
 from raftviz.ui.stories.ending_tables import hall_tables
 from raftviz.ui.stories.story import SideStory
 
-_TITLE_SIZE, _LINE_SIZE, _EXPLANATION_SIZE = 0.024, 0.0195, 0.0133
+_TITLE_SIZE, _LINE_SIZE = 0.024, 0.0195
 """The sizes of the texts on a slide, as parts of the stage's width."""
 
 _SLIDE_WIDTH = 1330
@@ -87,16 +87,21 @@ class EndingsView(Overlay):
         scopes = [side.titled_scope for side in endings]
         self.view.show_scopes(scopes)
         column_layout(self, (self.view, 1), self._explanation, margins=(10, 6, 10, 4), spacing=2)
-        self._explanation.setVisible(bool(explanation))
-        if explanation and explanation == story.opening:
+        self._explanation.setVisible(bool(explanation) and not is_slide)
+        self._is_premise = explanation == story.opening
+        if explanation and self._is_premise and not is_slide:
             policy = self._explanation.sizePolicy()
             policy.setRetainSizeWhenHidden(True)  # More room would change which diagrams fit.
             self._explanation.setSizePolicy(policy)
             self.view.arranged.connect(self._show_premise)
 
+    @property
+    def caption(self) -> str:
+        """The explanation, which a slide shows as its caption. A premise isn't true of Raft's run alone."""
+        return "" if self._is_premise and self.view.omitted_side == 0 else self._explanation.text()
+
     def _show_premise(self) -> None:
-        """Show the story's premise. Hide it while only the run with correct Raft is shown."""
-        self._explanation.setVisible(self.view.omitted_side != 0)
+        self._explanation.setVisible(bool(self.caption))
 
     def spoken_texts(self) -> list[str] | None:
         """Return the titles and the lines of both endings while they are shown."""
@@ -108,11 +113,7 @@ class EndingsView(Overlay):
             return
         length = max(_LONG_LINE, len(self.yours.text), len(self.rafts.text))
         line_size = _LINE_SIZE * sqrt(_LONG_LINE / length)
-        for labels, size in (
-            (self._titles, _TITLE_SIZE),
-            (self._lines, line_size),
-            ([self._explanation], _EXPLANATION_SIZE),
-        ):
+        for labels, size in ((self._titles, _TITLE_SIZE), (self._lines, line_size)):
             for label in labels:
                 label.setStyleSheet(f"font-size: {ceil(size * self.width())}px")
         self.view.set_font_px(round(SLIDE_FONT_PX * max(1, self.width() / _SLIDE_WIDTH)))

@@ -323,14 +323,10 @@ class StoryPlayer(QObject):
             self.endings.view.other_run.clicked.connect(self.changed)
             self.endings.view.tabs.page_chosen.connect(self.changed)
             self.endings.cover()
+            self.endings.view.arranged.connect(self._show_caption)
         if self._remark and self._remark[0] != controller.session.cursor:
             self._remark = None
-        remark = self._remark[1] if self._remark else ""
-        if (
-            stops
-            and (caption := remark or stops.given_caption or _NO_WORDS) != controller.given_caption
-        ):
-            controller.show_given_caption(caption)
+        self._show_caption()
         if stops:
             self.told_moves = max(self.told_moves, stops.shown_moves)
         place = stops and (stops.number, stops.forward_text, self.has_begun, self.rests_at_end)
@@ -338,6 +334,16 @@ class StoryPlayer(QObject):
         if state != self._announced:
             self._announced = state
             self.changed.emit()
+
+    def _show_caption(self) -> None:
+        controller = self._controller
+        if (stops := self._shown) is None:
+            return
+        caption = self._remark[1] if self._remark else ""
+        if self.endings and controller.session.spoilers.is_slide:
+            caption = caption or self.endings.caption or _NO_WORDS
+        if (caption := caption or stops.given_caption or _NO_WORDS) != controller.given_caption:
+            controller.show_given_caption(caption)
 
     def point_at_move(self, number: int) -> None:
         """While a diagram is shown, mark the column and the sentence of a move, or none for 0."""

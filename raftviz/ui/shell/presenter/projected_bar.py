@@ -32,7 +32,7 @@ class ProjectedBar(WhatIfBar):
         assert show is not None
         super().__init__(context, show.detours, window.stage)
         self._window, self._compare = window, context.get(CompareController)
-        self._has_sides = False
+        self._has_sides = self._is_above = False
         self._prompt = prompt
         policy = self.line.sizePolicy()
         policy.setRetainSizeWhenHidden(True)
@@ -62,6 +62,7 @@ class ProjectedBar(WhatIfBar):
         ):
             signal.connect(self._show_if_needed)
         context.controller.said.connect(self._say)
+        show.ended.connect(lambda: window.caption_widget.lend_height(0))
         show.ended.connect(self.hide)
         show.ended.connect(self.deleteLater)
 
@@ -109,6 +110,8 @@ class ProjectedBar(WhatIfBar):
             room = QRect(0, window.height(), window.width(), 0)
         if window.places.column.isVisible():
             room.setTopLeft(window.places.column.mapTo(window, QPoint()))
+            if window.below_stage.isVisible():
+                room.setHeight(window.places.column.height())
         elif window.below_stage.isVisible():
             room.setTop(window.below_stage.mapTo(window, QPoint()).y())
         return room
@@ -148,9 +151,21 @@ class ProjectedBar(WhatIfBar):
         )
         has_fields = is_live and slide is not None and slide.selects_message
         self.setMinimumHeight(round(_FIELDS_HEIGHT * self.line.height()) if has_fields else 0)
+        self._keep_caption_in_place()
         self.line.setVisible(self._is_used and not self.choices)
         self.setVisible(has_fields or (is_wanted and self._is_used))
         self._placing.start()
+
+    def _keep_caption_in_place(self) -> None:
+        """Take the room for the fields from the caption's last line. A bar without buttons stands above it."""
+        window, height = self._window, self.minimumHeight()
+        extra = height - self.line.height() if height and self._is_used else 0
+        window.caption_widget.lend_height(extra)
+        was_above, self._is_above = self._is_above, bool(height) and not self._is_used
+        if self._is_above:
+            window.places.put_below_all(self)
+        elif was_above:
+            window.places.add_footer(self)
 
     def _say(self, text: str) -> None:
         if self._plans.is_presenting and self._detours.current:

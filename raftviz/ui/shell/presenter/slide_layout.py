@@ -1,4 +1,4 @@
-"""Arranges a slide for a hall: its title, a large picture, and one text below or beside the picture."""
+"""Arranges a slide for a hall: its title, a large picture, a column beside it, and the caption below both."""
 
 from contextlib import ExitStack
 
@@ -9,6 +9,7 @@ from raftviz.core.explain.captions.caption import Caption
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
 from raftviz.teaching.slides.slide_text import (
     CAPTION_SCALE,
+    NO_CAPTION,
     SlideFrame,
     SlideText,
     slide_frame,
@@ -26,6 +27,12 @@ from raftviz.ui.teaching.slides.talk_texts import mark_text
 
 _WIDTH, _HEIGHT = 1280, 720
 """On a larger screen, everything grows, because the wall of the hall has the same size."""
+
+
+def _has_moved_sliders(slide: PreparedSlide, text: SlideText) -> bool:
+    """Return whether the teacher has moved the sliders away from what the caption says."""
+    positions = slide.run.current.slider_positions if slide.run else None
+    return bool(positions and not text.holds_at(positions))
 
 
 class SlideLayout(QObject):
@@ -53,6 +60,7 @@ class SlideLayout(QObject):
             controller.playback_changed,
             plans.slide_shown,
             plans.changed,
+            self._lessons.audience.sliders_moved,
         )
         for signal in self._signals:
             signal.connect(self._follow)
@@ -113,12 +121,13 @@ class SlideLayout(QObject):
             if show.picture:  # As on a slide without a poll, the picture has its own title.
                 title, text = "", attrs.evolve(text, has_image=True)
             window.headline.setText(show.detours.title or show.wrong_answer.headline or title)
-            has_band = not text.is_beside and show.wrong_answer.player.endings is None
-            self._arrange(text, has_band=has_band)
+            self._arrange(text)
             if not session.playback.playing:  # If a poll vanishes, Qt moves the focus as Tab does.
                 window.stage.logs.note_input(by_keys=False)
         if is_aside:  # The other run has its own sentence.
             self._given_caption = ""
+        elif text.given_caption and slide and _has_moved_sliders(slide, text):
+            self._say(NO_CAPTION)
         else:
             self._say(text.given_caption)
 
@@ -144,10 +153,10 @@ class SlideLayout(QObject):
             self._given_caption = given_caption
             self._controller.show_given_caption(given_caption)
 
-    def _arrange(self, text: SlideText, *, has_band: bool) -> None:
+    def _arrange(self, text: SlideText) -> None:
         window = self._window
         self._lessons.audience.show_slide_text(text, self._zoom or 1.0)
-        window.below_stage.setVisible(has_band and not window.canvas.planner.bar_height)
+        window.below_stage.setVisible(text.has_band and not window.canvas.planner.bar_height)
 
     def _leave_hall(self) -> None:
         if self._zoom is None:
@@ -165,6 +174,7 @@ class SlideLayout(QObject):
         window, scale = self._window, CAPTION_SCALE * zoom if zoom else 1.0
         ratio = scale / self._text_scale
         self._zoom, self._text_scale = zoom, scale
+        window.widen_caption(is_wide=zoom is not None)
         window.caption_widget.set_on_slide(on_slide=zoom is not None)
         window.caption_widget.enlarge(ratio)
         for label in (window.headline, window.slide_mark):

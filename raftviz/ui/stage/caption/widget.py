@@ -89,6 +89,7 @@ class CaptionWidget(QFrame):
         self._lines = NOTHING_SAID, NOTHING_SAID
         self._silence = self._section = ""
         self._is_on_slide = False
+        self._lent_height = 0
         self._arranged_font: QFont | None = None
         self.setObjectName("caption")
         self.setAccessibleName("Why")
@@ -132,12 +133,18 @@ class CaptionWidget(QFrame):
         """Reserve two lines for the headline and a quiet one, so that the stage above keeps its size."""
         headline = QFontMetrics(self.headline_font(), self).size(0, "two\nlines").height()
         needed = headline + self.rest.fontMetrics().size(0, "one line").height() + _TOP
-        self.setFixedHeight(max(_LEAST_HEIGHT, needed))
+        self.setFixedHeight(max(_LEAST_HEIGHT, needed) - self._lent_height)
         size = self.age.fontMetrics().size(0, "0000 ms ago")
         if size != self.age.minimumSize() or self.rest.font() != self._arranged_font:
             self.age.setFixedSize(size)
             self.age.setIndent(0)  # This makes the label forget the size hint of its former size.
             self._arrange()
+
+    def lend_height(self, height: int) -> None:
+        """Leave this height to a widget below that has grown, so that the first line keeps its place."""
+        if height != self._lent_height:
+            self._lent_height = height
+            self._fit()
 
     def hide_link(self) -> None:
         """Hide “Why?”, for a picture in which it cannot be clicked."""
@@ -265,7 +272,7 @@ class CaptionWidget(QFrame):
         spare = area.bottom() - max(part.geometry().bottom() for part in parts)
         # The headline keeps its place when a quiet line comes or goes.
         half_line = QFontMetrics(self.headline_font(), self).height() // 2
-        shift = spare // 2 if self._is_on_slide else min(spare, half_line)
+        shift = min(spare, half_line // 2) if self._is_on_slide else min(spare, half_line)
         for part in parts:
             part.move(part.x(), part.y() + shift)
         omitted = others[count:] if is_whole else [first, *others[count:]]

@@ -58,6 +58,8 @@ PLANS = sorted(
     for path in Path(__file__).parents[4].glob("lessons/classes/*.plan.md")
 )
 
+SLIDE_WIDTH = 1330
+
 PIXELS_PER_LETTER = 13
 """The width of the stage that a letter of the smallest caption needs, with its share of the margins."""
 
@@ -311,7 +313,7 @@ class TestIncludedPlans:
 
     @pytest.mark.usefixtures("discards_window")
     def test_a_what_if_tells_a_new_harm_once(self, person: Person) -> None:
-        present_slide(person, "A stale read", 1).detours.begin()
+        present_slide(person, "A stale read", 2).detours.begin()
         controller = person.window.controller
         for action in "variant-on read_unconfirmed", "request get to S1 from C1":
             controller.actions.dispatch(act_from_text(action, 3))
@@ -400,7 +402,7 @@ def fix_sizes(person: Person) -> None:
     font = stage.logs.font()
     font.setPixelSize(13)
     stage.logs.setFont(font)
-    width = 880 if text.has_column else 1330
+    width = 880 if text.has_column else SLIDE_WIDTH
     stage.setFixedSize(width, 515 if window.caption_widget.isVisible() else 625)
     QApplication.processEvents()
 
@@ -423,5 +425,5 @@ def faults(person: Person) -> list[str]:
     found += spoken_faults(stage)
     # The teacher's text must fit. A generated text can lose each sentence but its first.
     needed = whole if window.controller.given_caption_text else whole.partition(". ")[0]
-    lines = textwrap.wrap(needed, stage.width() // PIXELS_PER_LETTER)
+    lines = textwrap.wrap(needed, SLIDE_WIDTH // PIXELS_PER_LETTER)
     return found + ["more than three lines"] * (len(lines) > 3)

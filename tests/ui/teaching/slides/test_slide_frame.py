@@ -71,16 +71,17 @@ def test_the_picture_and_the_text_keep_their_places_and_sizes(person: Person, tm
     ask(person, tmp_path, LATE_QUESTION, presents=True)
     places = []
     for _ in range(3):
-        text = shown(person, QLabel)[0]
+        shown(person, QLabel)
+        text = person.window.caption_widget
         places.append((box(person.window.stage), box(text).topLeft(), text.font().pointSizeF()))
         next_stop(person)
     assert places == places[:1] * 3
 
 
-def test_a_stop_without_a_text_tells_its_event_in_the_column(person: Person, tmp_path: Path):
+def test_a_stop_without_a_text_tells_its_event_below_the_picture(person: Person, tmp_path: Path):
     ask(person, tmp_path, LATE_QUESTION, presents=True)
     assert "S1 won" in projected(person)
-    assert not person.window.caption_widget.isVisible()
+    assert person.window.caption_widget.isVisible()
 
 
 def test_the_answers_keep_their_places_through_the_vote(person: Person, tmp_path: Path):
@@ -114,6 +115,7 @@ def test_a_tall_question_does_not_shrink_the_stops_before_it(person: Person, tmp
         f"  - [ ] The server that has stored {n} entries of the current term\n" for n in range(5)
     )
     slide = LATE_QUESTION.replace("  - [ ] S2\n", answers).replace("A long text. " * 11, "")
+    slide = slide.replace("second: A", "second: 1. A")  # A list puts the texts into the column.
     ask(person, tmp_path, slide, presents=True)
     resize(person, 1280, 720)
     first = shown(person, QLabel)[0].font().pointSizeF()

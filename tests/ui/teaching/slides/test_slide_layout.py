@@ -58,7 +58,7 @@ def test_a_question_has_no_second_text_and_no_buttons_of_a_lesson(person: Person
     window = person.window
     assert "MINE" in projected(person)
     assert window.lessons.run.current.question.facts[0] not in projected(person)
-    assert not window.caption_widget.isVisible()
+    assert projected(person).count("MINE") == 1
     assert not window.panels["lessons"].view.buttons.isVisible()
 
 

@@ -139,6 +139,7 @@ class StepSliders(Overlay):
     def _store_positions(self) -> None:
         if self.is_current:
             self._run.current.slider_positions = self.controller.positions
+            self._lessons.audience.sliders_moved.emit()
             self._after_drag.start()
 
     @guarded

@@ -18,6 +18,7 @@ class Audience(QObject):
     answer_clicked = Signal(float)
     """Emitted with the value of an answer that the teacher has clicked after a poll."""
     slide_text_changed = Signal()
+    sliders_moved = Signal()
     event_told = Signal()
     """Emitted when ``event_sentence`` has changed."""
     poll_wanted = Signal()

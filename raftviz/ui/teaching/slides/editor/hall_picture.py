@@ -58,7 +58,7 @@ def _usual_sentence(text: SlideText, caption: Caption) -> str:
     if text.explains and text.asked and text.step:
         is_open = text.step.question is not None
         remark = " ".join(text.asked.brief_facts) if is_open else without_markup(text.asked.because)
-    return text.given_caption or text.sentence or " ".join(prose) or remark or event
+    return text.own_words or " ".join(prose) or remark or event
 
 
 class HallPicture(QFrame):
@@ -84,8 +84,8 @@ class HallPicture(QFrame):
         self._caption_widget.hide_link()
         self._caption_widget.set_on_slide(on_slide=True)
         self._drawing = QLabel(alignment=Qt.AlignmentFlag.AlignCenter)
-        pictures = row_layout(None, *self._stages, self._drawing)
-        self._layout = column_layout(self, (pictures, 1), self._caption_widget)
+        self._pictures = row_layout(None, *self._stages, self._drawing)
+        self._layout = column_layout(self, (self._pictures, 1), self._caption_widget, margins=8)
         self.setFixedSize(HALL_SIZE)
         self.ensurePolished()  # The style sheet would restore the earlier fonts.
         self._caption_widget.enlarge(CAPTION_SCALE * self._font_scale)
@@ -122,17 +122,18 @@ class HallPicture(QFrame):
         is_alone = text.hides_picture or not slide.has_cluster
         share = text.column_share if text.has_column else 0.0
         width = 0 if is_alone else round((1 - share) * self.width())
-        self._layout.setContentsMargins(8, 8, self.width() - width + 8, 8)
+        self._pictures.setContentsMargins(0, 0, self.width() - width, 0)
         self._show_picture(slide, reserved, QSize(width, self.height()))
         if slide.session.compared is None:
             self._stages[0].set_subject(caption.subject)
-        self._caption_widget.setHidden(text.is_beside or is_alone)
+        self._caption_widget.setHidden(is_alone or not text.has_band)
         self._caption_widget.show_caption(caption)
         self._layout.activate()
         yield
         if not text.has_column:
             return self.grab()
-        room = QSize(self.width() - width - 2 * _MARGIN, self.height() - 2 * _MARGIN)
+        bottom = self.height() if self._caption_widget.isHidden() else self._caption_widget.y()
+        room = QSize(self.width() - width - 2 * _MARGIN, bottom - 2 * _MARGIN)
         key = slide, step_number(slide, None), room
         if self._measured is None or self._measured[0] != key:
             texts = text.frame.texts if text.frame else ()
