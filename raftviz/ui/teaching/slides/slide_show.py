@@ -354,8 +354,7 @@ class SlideShow(QObject):
                 self.player.index = self.last_page_stop if index == LAST_STOP else index
             self.player.arranged_panels = self.player.panels
             self.slide_shown.emit()
-            if index == 0 and self._is_presenting():
-                self.player.turn_to_first_page()
+            self.player.finish_entering(index)
             self.changed.emit()
             say = self._controller.show_status
             if fault := self.cache.faults.get(slide.content):

@@ -226,9 +226,10 @@ class StopPlayer(QObject):
             if previous is None or count > previous.cursor.count
         ]
 
-    def turn_to_first_page(self) -> None:
-        """If the diagram of the first stop needs several pages, show the first one."""
-        if (shown := self._visible()) and (pages := self._pages(shown, 0)):
+    def finish_entering(self, index: int) -> None:
+        """In a talk, begin a slide on its diagram's first page. The stage must have its size by now."""
+        is_beginning = index == 0 and self._lessons.audience.sees_slide
+        if is_beginning and (shown := self._visible()) and (pages := self._pages(shown, 0)):
             self._arrive(shown, 0, pages[0])
 
     def _play(self, shown: PreparedSlide, index: int, page: Stop | None) -> None:
