@@ -16,9 +16,7 @@ from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed
 from raftviz.core.sim.history import Moment
 from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING
-from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.markup.markdown import as_markdown
-from raftviz.teaching.lessons.sharing.shared_run import SharedRun
 from raftviz.teaching.slides.chapter_choices import ChapterChoices
 from raftviz.teaching.slides.class_plan import Slide
 from raftviz.teaching.slides.prepared_slide import PreparedSlide, Stop
@@ -179,16 +177,6 @@ def _proposed_title(mark: Bookmark, start: Cursor, end: Cursor) -> str:
             if isinstance(event, ActionPerformed) and type(event.act) in _TITLES:
                 return _TITLES[type(event.act)]
     return mark.name
-
-
-def shared_talk(session: Session, title: str) -> list[SharedRun]:
-    """Return a slide of a page for each chapter, with the captions of its stops and without notes."""
-    runs, shown = [], Session(session.history, session.checker, title)
-    for chapter in chapters_of(session):
-        slide = result_of(chapter.preparing(shown))
-        slide.restore(slide.stops[0])
-        runs += slide.shared_runs(chapter.title)
-    return runs
 
 
 def whole_talk(chapters: Sequence[TalkChapter]) -> TalkChapter:

@@ -12,8 +12,10 @@ from raftviz.core.sim.actions.types import Request, Restart
 from raftviz.files.scenario_files import read_scenario
 from raftviz.files.session_file import SessionFile
 from raftviz.system.generators import result_of
+from raftviz.teaching.lessons.sharing.shared_run import shared_session
 from raftviz.teaching.slides.chapter_draft import TalkDraft
-from raftviz.teaching.slides.chapters import chapters_of, shared_talk
+from raftviz.teaching.slides.chapters import chapters_of
+from raftviz.teaching.slides.talk_page import adding_talk_stops
 
 DEMO = """raft 2
 cluster 3 seed=1 machine=seats
@@ -156,7 +158,8 @@ def test_the_captions_of_a_scenario_can_be_rewritten():
 
 
 def test_a_page_has_the_captions_of_the_talk(edited):
-    assert [run.texts for run in shared_talk(edited, "Demo")] == told(edited)
+    page = result_of(adding_talk_stops(shared_session([edited], "Demo")))
+    assert page.texts == [caption for chapter in told(edited) for caption in chapter]
 
 
 def test_a_note_becomes_no_caption(edited):

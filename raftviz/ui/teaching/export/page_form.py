@@ -12,7 +12,6 @@ from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.sharing import shared_run
 from raftviz.teaching.lessons.sharing.run_choices import with_choices
 from raftviz.teaching.lessons.sharing.shared_run import SharedRun, ShareError
-from raftviz.teaching.slides.chapters import chapters_of, shared_talk
 from raftviz.ui.base.files.controller import UNTITLED
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.buttons import CheckBox
@@ -40,10 +39,6 @@ _CONTENTS = {
             "includes the lesson's glossary but not the teacher's notes."
         ),
     ),
-    "talk": (
-        "The talk",
-        "Readers go through your chapters with the stops and captions you present. Your notes stay private.",
-    ),
     "whole": (
         "The whole run",
         (
@@ -57,7 +52,7 @@ _CONTENTS = {
     ),
 }
 
-_OF_LESSON, _OF_RUN = ("step", "lesson"), ("whole", "part")
+_OF_LESSON = ("step", "lesson")
 
 _AFTER_ANSWER_US = ms(50)
 """How long a run continues after the answer to its question, so that readers can see the effects."""
@@ -77,11 +72,7 @@ class PageForm(ExportForm):
         self._sides: Sequence[HistoryCursor] = beside.cursors if beside else (session,)
         self._title = session.title or UNTITLED
         kinds = [kind for kind in _CONTENTS if kind not in _OF_LESSON or self._lesson]
-        if beside or not (session.is_demo or session.stop_marks) or not chapters_of(session):
-            kinds.remove("talk")
         self.contents = ComboBox("Contents", [(_CONTENTS[kind][0], kind) for kind in kinds])
-        if "talk" in kinds and not session.stop_marks:
-            self.contents.setCurrentIndex(kinds.index("whole"))
         self.title = QLineEdit(maxLength=200)
         self.start, self.end = time_boxes(session, "page")
         self.question = QuestionChooser(self._sides[0].moment)
@@ -105,8 +96,8 @@ class PageForm(ExportForm):
         for field, is_shown in (
             (self.start, kind == "part"),
             (self.end, kind == "part"),
-            (self.question, kind in _OF_RUN),
-            (self.faults, kind in _OF_RUN and self._can_add_faults),
+            (self.question, kind not in _OF_LESSON),
+            (self.faults, kind not in _OF_LESSON and self._can_add_faults),
         ):
             self.rows.setRowVisible(field, is_shown)
         step = f": {lesson.current.step.title}" if lesson and kind == "step" else ""
@@ -142,16 +133,13 @@ class PageForm(ExportForm):
             _save_lesson(self.context, title, self._lesson.lesson)
             return
         try:
-            if self.contents.currentData() == "talk":
-                runs = shared_talk(self.context.controller.session, title)
-            else:
-                runs = [attrs.evolve(self._shared(), title=title)]
+            shared = self._shared()
         except (ShareError, ScriptError) as error:
             self.fault.setText(as_sentence(str(error)))
             self.fault.show()
             return
         self.confirmed.emit()
-        save_page(self.context, title, runs)
+        save_page(self.context, title, [attrs.evolve(shared, title=title)])
 
 
 def _save_lesson(context: AppContext, title: str, lesson: Lesson) -> None:
