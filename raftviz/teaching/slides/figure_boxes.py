@@ -85,7 +85,7 @@ def hides_figure(moment: Moment) -> bool:
 
 def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int = 0) -> ShownBox:
     """Return the box with this name, or else the one whose line decided the step that the caption tells."""
-    moment = attrs.evolve(moment, secrecy=moment.secrecy.with_roles_and_terms)
+    moment = attrs.evolve(moment, secrecy=moment.secrecy.for_figure_box)
     told = moment.count - 1 if caption.event is None else caption.event
     trace = step_trace(moment, told, caption.wave, selected)
     group = trace.groups[trace.main_group] if trace else ()

@@ -40,8 +40,8 @@ def test_a_stop_without_a_rule_shows_an_unmarked_box():
     assert (first.chapters, first.lines) == (BOXES["followers"], {})
 
 
-def test_hidden_terms_dont_hide_the_marks():
-    assert boxes_of(slide_with(ELECTION + "figure: yes\nhide: terms"))[-1].deciding == "win"
+def test_hidden_details_dont_hide_the_marks():
+    assert boxes_of(slide_with(ELECTION + "figure: yes\nhide: terms, votes"))[-1].deciding == "win"
 
 
 @pytest.mark.parametrize("name", ["request_vote", "RequestVote RPC"])
@@ -91,8 +91,8 @@ def test_the_papers_words_add_nothing_to_an_open_question():
     assert OPEN_QUESTION.with_paper_words.details.isdisjoint(PAPER_DETAILS)
 
 
-def test_the_papers_words_leave_out_what_an_author_hides():
-    assert not Secrecy(withheld=frozenset({"indexes"})).with_paper_words.shows("indexes")
+def test_the_papers_words_override_what_a_slide_hides():
+    assert Secrecy(withheld=frozenset({"indexes"})).with_paper_words.shows("indexes")
 
 
 def test_a_story_doesnt_inherit_the_papers_words():

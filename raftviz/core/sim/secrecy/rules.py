@@ -484,10 +484,10 @@ class Secrecy:
 
     @property
     def with_paper_words(self) -> "Secrecy":
-        """This secrecy with the names of RPCs and the indexes, unless a question or an author hides them."""
+        """This secrecy with the names of RPCs and the indexes. They override a slide's ``hide``, but no question."""
         if self.hides_conclusions or self.hides_reasoning:
             return self
-        added = PAPER_DETAILS - self.withheld - self.details
+        added = (PAPER_DETAILS | {"commit_index"}) - self.details
         return attrs.evolve(self, details=self.details | added, paper_words=added)
 
     @property
@@ -496,9 +496,11 @@ class Secrecy:
         return attrs.evolve(self.without(self.paper_words), paper_words=frozenset())
 
     @property
-    def with_roles_and_terms(self) -> "Secrecy":
-        """This secrecy for a box of Figure 2, which names them even if a class hasn't met them yet."""
-        return attrs.evolve(self, untaught=frozenset(), withheld=self.withheld - {"terms", "roles"})
+    def for_figure_box(self) -> "Secrecy":
+        """This secrecy for a box of Figure 2, which marks even the lines about details that a slide hides."""
+        return attrs.evolve(
+            self, untaught=frozenset(), withheld=self.withheld & {"other_servers", "bugs"}
+        )
 
 
 NO_SECRETS = Secrecy()
