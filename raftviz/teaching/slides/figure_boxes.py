@@ -88,7 +88,9 @@ def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int 
     moment = attrs.evolve(moment, secrecy=moment.secrecy.for_figure_box)
     told = moment.count - 1 if caption.event is None else caption.event
     trace = step_trace(moment, told, caption.wave, selected)
-    group = trace.groups[trace.main_group] if trace else ()
+    host = moment.state.hosts.get(trace.server) if trace else None
+    # A crash has the line about restarts, which the server hasn't run yet.
+    group = trace.groups[trace.main_group] if trace and host and host.is_up else ()
     ran = [line for line in group if line.rule and (line.mark is not Mark.IDLE or line.change)]
     deciding = trace.deciding if trace and trace.deciding in ran else None
     candidates = (_box_of(line) for line in (deciding, *ran) if line)

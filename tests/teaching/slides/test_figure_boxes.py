@@ -40,6 +40,11 @@ def test_a_stop_without_a_rule_shows_an_unmarked_box():
     assert (first.chapters, first.lines) == (BOXES["followers"], {})
 
 
+def test_a_crash_marks_no_line():
+    run = "```{session}\nraft 1\ncluster 3 seed=1\nrun 10ms\ncrash S1\n```"
+    assert not boxes_of(slide_with("at: 10ms\nfigure: yes", run))[-1].lines
+
+
 def test_hidden_details_dont_hide_the_marks():
     assert boxes_of(slide_with(ELECTION + "figure: yes\nhide: terms, votes"))[-1].deciding == "win"
 
