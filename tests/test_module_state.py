@@ -27,6 +27,7 @@ WITHOUT_RECORDINGS = (
         "live/",
         "tools/search/",
         "tools/experiments/",
+        "tools/futures/paper_trial.py",
         "teaching/slides/",
         "teaching/exams/",
         "teaching/puzzles/",

@@ -28,7 +28,7 @@ TIMEOUT, SERVERS, LEADER, PLACEMENT = "election_timeout", "servers", "leader", "
 _BY_KEY = {setting.key: setting for setting in SETTINGS if setting.key not in ("seed", "members")}
 
 _OFFERED = {
-    TIMEOUT: ("Election timeout", "150–300, 300–600, 1000–2000"),
+    TIMEOUT: ("Election timeout", ""),
     "heartbeat": ("Heartbeat", "20, 50, 100"),
     "latency": ("Latency, one way", "1, 10–15, 50"),
     "client_timeout": ("Client timeout", "150, 300, 600"),
@@ -76,7 +76,7 @@ def present_settings(moment: Moment) -> Settings:
 
 def varied_settings(moment: Moment) -> tuple[VariedSetting, ...]:
     """Return the settings that are worth varying in this cluster."""
-    timeout, *others = map(_line_setting, _OFFERED)
+    timeout, *others = (_line_setting(moment, key) for key in _OFFERED)
     if moment.network.sites:
         others = [setting for setting in others if setting.key != "latency"]
     return timeout, *_cluster_settings(moment), *others
@@ -84,7 +84,8 @@ def varied_settings(moment: Moment) -> tuple[VariedSetting, ...]:
 
 def varied_setting(moment: Moment, key: str) -> VariedSetting:
     """Return the setting with a typed key. Any setting of a ``cluster`` line can vary. Raises FuturesError."""
-    known = {it.key: it for it in (*map(_line_setting, _BY_KEY), *_cluster_settings(moment))}
+    of_line = (_line_setting(moment, it) for it in _BY_KEY)
+    known = {it.key: it for it in (*of_line, *_cluster_settings(moment))}
     found = typed_text.known_word(key, known)
     if found is None:
         offered = ", ".join(setting.key for setting in varied_settings(moment))
@@ -93,9 +94,19 @@ def varied_setting(moment: Moment, key: str) -> VariedSetting:
     return known[found]
 
 
-def _line_setting(key: str) -> VariedSetting:
+def _timeouts(moment: Moment) -> str:
+    """Return the cluster's own election timeout, and two longer ones."""
+    low_ms, high_ms = map(in_ms, present_settings(moment).election_timeout_us)
+    long_ms = max(1000, 4 * low_ms)
+    spans = (low_ms, high_ms), (2 * low_ms, 2 * high_ms), (long_ms, 2 * long_ms)
+    return ", ".join(f"{low:g}–{high:g}" for low, high in spans)
+
+
+def _line_setting(moment: Moment, key: str) -> VariedSetting:
     setting = _BY_KEY[key]
     title, suggested = _OFFERED.get(key, (key, ""))
+    if key == TIMEOUT:
+        suggested = _timeouts(moment)
     if setting.field.endswith("_us"):
         return VariedSetting(key, title, "ms", suggested)
     return VariedSetting(key, title, "%" if setting.example.endswith("%") else "", suggested)

@@ -91,3 +91,10 @@ def test_someone_who_finished_the_earlier_lessons_gets_this_one_and_then_write_r
     assert Course(store).next_step("").name == NAME
     store.step_done(NAME, FINISHED)
     assert isinstance(Course(store).next_step(""), LastChapter)
+
+
+@pytest.mark.parametrize(("site", "is_solved"), [("Oslo", False), ("Paris", True)])
+def test_three_and_three_servers_stop_without_either_site(site, is_solved):
+    run, _ = ending_of("a-sixth-server", f"crash {site}")
+    assert bool(run.current.done_tasks) == is_solved
+    assert holds(run, 'waiting == 1 and not committed("book Bob")')

@@ -130,3 +130,8 @@ def test_a_patient_client_gets_a_watched_time_that_can_run(deadline):
     futures = outcomes_of(text, duration_us=None)
     futures.complete()
     assert len(futures.rows[0].outcomes) == 1
+
+
+def test_the_suggested_timeouts_begin_with_the_clusters_own():
+    session = session_at_end("cluster 3 election_timeout=250ms..500ms\nuntil leader\n")
+    assert varied_settings(session.moment)[0].suggested == "250–500, 500–1000, 1000–2000"

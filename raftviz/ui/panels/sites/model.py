@@ -83,7 +83,9 @@ def sites_report(moment: Moment) -> SitesReport:
 
 
 def _loss_row(moment: Moment, loss: SiteLoss, members: Configuration) -> LossRow:
-    latency = f"Writes: {_time_text(loss.write_us)} ms" if loss.write_us else ""
+    homes = {moment.network.sites.site_of(leader) for leader in loss.leaders}
+    where = f", leader in {min(homes)}" if len(homes) == 1 else ""
+    latency = f"Writes: {_time_text(loss.write_us)} ms{where}" if loss.write_us else ""
     offers = site_offers(moment, loss.site)
     return LossRow(loss.site, loss.survives, _reason(loss, members), offers, latency)
 
