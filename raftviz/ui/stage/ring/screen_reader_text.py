@@ -30,8 +30,8 @@ def summary(picture: ClusterPicture, servers: Sequence[ServerState], naming: Nam
     parts = [counted(len(servers), "server"), *_server_sentences(servers, naming)]
     for site in picture.sites:
         fault = f" ({site.fault.word})" if site.fault.word else ""
-        servers = naming.names(site.area.servers) if site.area.servers else "no servers"
-        parts.append(f"The site {site.area.name}{fault} has {servers}")
+        held = naming.names(site.area.servers) if site.area.servers else "no servers"
+        parts.append(f"The site {site.area.name}{fault} has {held}")
     parts += [label.words for label in picture.plan.round_trips]
     parts += [
         f"The {'planned side' if sign.is_planned else 'side'} with {naming.names(sign.servers)}: {sign.side.words}"

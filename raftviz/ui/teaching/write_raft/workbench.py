@@ -5,6 +5,7 @@ from functools import partial
 from PySide6.QtCore import QEvent, QObject, QSize, QTimer
 from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QWidget
 
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.text_rules import elided
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, NOT_WRITTEN, STORM, exercise_of
 from raftviz.teaching.write_raft.student_file import StudentFile
@@ -106,7 +107,9 @@ class Workbench(QWidget):
         self.title, self.prompt, self.header = text_label(), Prompt(), text_label()
         self._stack = QStackedWidget()
         self.attack_button = push_button(
-            "Attack my code", self._attack, tip="Look for a run in which it does harm (Ctrl+Enter)."
+            "Attack my code",
+            self._attack,
+            tip=native_keys("Look for a run in which it does harm (Ctrl+Enter)."),
         )
         self.attack_button.setObjectName("attack-rule")
         self.file_button = menu_button(

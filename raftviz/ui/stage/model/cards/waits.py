@@ -127,7 +127,7 @@ def saving_words(state: StageState, host: Host) -> Iterator[NotePart]:
         if host.disk.full:
             yield NotePart(f"disk full: waiting to save {what}", "disk full")
         else:
-            yield NotePart(f"saving {what}")
+            yield NotePart(f"saving {what}", "saving")
 
 
 def _unsaved(state: StageState, host: Host) -> str:
