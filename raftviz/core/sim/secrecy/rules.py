@@ -487,7 +487,7 @@ class Secrecy:
         """This secrecy with the names of RPCs and the indexes. They override a slide's ``hide``, but no question."""
         if self.hides_conclusions or self.hides_reasoning:
             return self
-        added = (PAPER_DETAILS | {"commit_index"}) - self.details
+        added: Details = (PAPER_DETAILS | {"commit_index"}) - self.details
         return attrs.evolve(self, details=self.details | added, paper_words=added)
 
     @property

@@ -207,6 +207,7 @@ class PresenterMode(QObject):
             self._own_theme = window.theme
             self.showing = plans.is_presenting = True
             self._hide_private_notes()
+            window.context.controller.refresh()
             plans.changed.emit()
             self._show_frame(shown=False)
             self._wear(PROJECTOR)
@@ -223,12 +224,10 @@ class PresenterMode(QObject):
             self.say(HOW_TO_PRESENT)
 
     def _hide_private_notes(self) -> None:
-        controller = self._window.context.controller
-        history = controller.session.history
+        history = self._window.context.controller.session.history
         if self.showing and not history.has_audience:
             history.has_audience = True
             self._presented.append(history)
-            controller.refresh()
 
     def _suspend_talk(self) -> Resume | None:
         """End the talk, unless the teacher shows a run or other slides to the same class. Esc leaves such a run."""

@@ -60,6 +60,10 @@ def spoken_faults(stage) -> Iterator[str]:
         spoken = spoken.replace(moment.staging.label_of(server.id), "")
     for variant in moment.named_variants:
         spoken = spoken.replace(title_of(variant), "bug")
+    if (
+        "voted_for" in moment.secrecy.details
+    ):  # A server's vote is its own state, even in a close-up.
+        spoken = re.sub(r"voted for S\d+", "voted for", spoken)
     lines = sorted({*spoken.splitlines()})
     for detail in sorted(_hidden(moment, stage._state.harm)):
         pattern = re.compile(_WORDS[detail], re.IGNORECASE)
