@@ -3,7 +3,6 @@
 A crowded ring has no room for words. Its messages get none, which saves most of the work.
 """
 
-import re
 from typing import NamedTuple
 
 import msgspec
@@ -154,7 +153,9 @@ def _named(words: MessageWords, flight: Flight, state: StageState) -> MessageWor
     is_rpc = flight.source > 0 and shape_of(flight.message) in REQUESTS
     if not is_rpc or (words.is_routine and "heartbeats" not in state.details):
         return words
-    label = re.sub(r"(?<=[a-z])(?=[A-Z])", "\n", message_name(flight.message), count=1)
+    name = message_name(flight.message)
+    second_word = next((at for at in range(1, len(name)) if name[at].isupper()), None)
+    label = f"{name[:second_word]}\n{name[second_word:]}" if second_word else name
     if words.entries:
         label += f" {span(words.entries[0].index, words.entries[-1].index)}"
     return replace(words, label=label, long_label="", entries=(), is_routine=False, is_named=True)
