@@ -35,7 +35,7 @@ def stage_diagrams(slide: PreparedSlide) -> None:
 class _SlideDiagrams:
     def __init__(self, slide: PreparedSlide) -> None:
         self._slide = slide
-        self._found: dict[tuple[DiagramRequest, Details], tuple[DiagramStop, ...]] = {}
+        self._found: dict[tuple[DiagramRequest, Details, bool], tuple[DiagramStop, ...]] = {}
 
     def _shows(self, stop: Stop, request: DiagramRequest, /) -> bool:
         raise NotImplementedError
@@ -43,7 +43,7 @@ class _SlideDiagrams:
     def _stops(self, request: DiagramRequest) -> tuple[DiagramStop, ...]:
         """Return the stops of the current step that show a diagram."""
         slide = self._slide
-        key = request, slide.session.spoilers.level
+        key = request, slide.session.spoilers.level, slide.session.spoilers.has_paper_words
         if key not in self._found:
             stops = slide.stops_of_step(slide.run.number if slide.run else 0)
             self._found[key] = tuple(
@@ -63,6 +63,8 @@ class _SlideDiagrams:
             else None
         )
         secrecy = of_slide(guard.level, guard.of_slide, guard.needs, step)
+        if guard.has_paper_words:
+            secrecy = secrecy.with_paper_words
         return DiagramStop.at(session, stop.cursor, secrecy.known_until())
 
 

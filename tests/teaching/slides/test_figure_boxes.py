@@ -5,7 +5,6 @@ from textwrap import indent
 import pytest
 
 from raftviz.core.reference.rulebook import CHAPTERS, RULES, FigureBox
-from raftviz.core.sim.details import PAPER_DETAILS
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.generators import result_of
@@ -92,8 +91,13 @@ def test_a_mistake_is_explained(settings, message):
         slide_with(settings)
 
 
-def test_the_papers_words_add_nothing_to_an_open_question():
-    assert OPEN_QUESTION.with_paper_words.details.isdisjoint(PAPER_DETAILS)
+def test_the_papers_words_add_only_names_to_an_open_question():
+    assert OPEN_QUESTION.with_paper_words.details - OPEN_QUESTION.details == {"rpc_names"}
+
+
+def test_the_papers_words_dont_recolor_tiles():
+    secrecy = NO_SECRETS.without(frozenset({"commits", "commit_index"})).with_paper_words
+    assert (secrecy.names_commit_indexes, secrecy.shows_known_commits) == (True, False)
 
 
 def test_the_papers_words_override_what_a_slide_hides():

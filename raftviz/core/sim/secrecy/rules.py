@@ -263,7 +263,13 @@ class Secrecy:
         is_hidden = self.hides_results if "commit_index" in self.withheld else self.phase >= _ASKED
         is_told = not is_hidden or self.case_end < NEVER
         is_usual = "commits" in self.details and is_told
-        return is_usual or "commit_index" in self.details
+        return is_usual or "commit_index" in self.details - self.paper_words
+
+    @property
+    def names_commit_indexes(self) -> bool:
+        """Whether each server has its commitIndex as a number, among the paper's words."""
+        is_told = self.shows_known_commits or "commit_index" in self.paper_words
+        return is_told and self.details >= PAPER_DETAILS
 
     @property
     def shows_own_commits(self) -> bool:
@@ -484,10 +490,13 @@ class Secrecy:
 
     @property
     def with_paper_words(self) -> "Secrecy":
-        """This secrecy with the names of RPCs and the indexes. They override a slide's ``hide``, but no question."""
-        if self.hides_conclusions or self.hides_reasoning:
-            return self
+        """This secrecy with the names of RPCs and the indexes. They override a slide's ``hide``.
+
+        An open question gets only the names, because an index could give away its answer.
+        """
         added: Details = (PAPER_DETAILS | {"commit_index"}) - self.details
+        if self.hides_conclusions or self.hides_reasoning:
+            added -= {"indexes", "commit_index"}
         return attrs.evolve(self, details=self.details | added, paper_words=added)
 
     @property

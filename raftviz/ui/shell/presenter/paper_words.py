@@ -115,8 +115,19 @@ class PaperWords(QObject):
         controller.has_paper_words = not controller.has_paper_words
         controller.refresh()
         self._window.context.update_actions()
-        if controller.has_paper_words and controller.session.moment.secrecy.hides_conclusions:
-            controller.show_status(AFTER_ANSWER.format("The names and indexes"))
+        if controller.has_paper_words and (missing := self._missing_words()):
+            controller.show_status(missing)
+
+    def _missing_words(self) -> str:
+        """Say which of the paper's words this picture can't show, or return an empty text."""
+        stage, secrecy = self._window.stage, self._controller.session.moment.secrecy
+        if not stage.isVisible():
+            return "This picture can't show the RPCs' names or the indexes."
+        if not secrecy.names_commit_indexes:
+            names = "indexes" if secrecy.shows("rpc_names") else "names and indexes"
+            return AFTER_ANSWER.format(f"The {names}")
+        sheet = stage.diagram.sheet if stage.diagram and stage.shows_diagram else None
+        return "This diagram has no room for commitIndex." if sheet and sheet.is_narrow else ""
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:  # noqa: ARG002

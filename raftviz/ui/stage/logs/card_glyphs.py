@@ -20,7 +20,7 @@ from raftviz.ui.base.theme.sizes import CARD_CORNER_PX
 from raftviz.ui.base.theme.theme import CONTRAST, Theme, blend
 from raftviz.ui.stage.logs.grid import TEXT_LINE
 from raftviz.ui.stage.logs.pieces import CardLook, FactsLook, MachineLook, NoteLook
-from raftviz.ui.stage.model.cards.facts import fact_wordings
+from raftviz.ui.stage.model.cards.facts import CommitFact, fact_wordings
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.state_machines import ValueChip
 
@@ -74,7 +74,7 @@ def stripes(words: Box, theme: Theme) -> Drawing:
 def draw_facts(look: FactsLook, box: Box, theme: Theme, typeface: Typeface) -> Drawing:
     """Draw as many facts as fit."""
     for parts in fact_wordings(look.facts):
-        if placed := _wrapped(parts, 0, box, look.size, typeface):
+        if placed := _wrapped(parts, (), box, look.size, typeface):
             for _, text, room in _rooms(placed, box, look.size, 0.5 if look.is_beside else 0.0):
                 yield typeface.in_box(text, room, look.size, getattr(theme, look.ink), align=-1)
             return
@@ -88,39 +88,46 @@ def draw_note(look: NoteLook, box: Box, theme: Theme, typeface: Typeface) -> Dra
     whole = [parts for parts in wordings(note.lines) if len(parts) == len(note.lines)]
     # If it shrank to one word, such as “deleted”, that word would seem to be about the facts.
     whole[1:] = [parts for parts in whole[1:] if len(parts[-1].split()) > 1]
-    with_facts = [parts + facts for parts in whole for facts in fact_wordings(look.facts) if facts]
-    for parts in (*with_facts, *wordings(note.lines)):
-        for bold in (titles, 0):
+    lead = tuple(fact for fact in look.facts if isinstance(fact, CommitFact))
+    others = [fact for fact in look.facts if fact not in lead]
+    endings = [facts for facts in fact_wordings(tuple(others)) if facts] if others else []
+    choices = [(lead, parts + facts) for parts in whole for facts in endings]
+    if lead:
+        choices += [(lead, parts) for parts in (whole if note.harm_lines else wordings(note.lines))]
+    for start, rest in (*choices, *(((), parts) for parts in wordings(note.lines))):
+        parts, title = start + rest, range(len(start), len(start) + titles)
+        for bold in (title, ()):
             if placed := _wrapped(parts, bold, box, size, typeface):
                 for at, text, room in _rooms(placed, box, size, 0.5 if look.is_beside else 1):
-                    color = ink if at < titles else theme.muted
-                    yield typeface.in_box(text, room, size, color, bold=at < bold, align=-1)
+                    plain = theme.text if at < len(start) else theme.muted
+                    color = ink if at in title else plain
+                    yield typeface.in_box(text, room, size, color, bold=at in bold, align=-1)
                 return
     if note.harm_lines and box.w >= 14 * size:  # Only a user's words make a note of harm this long.
         yield typeface.in_box(note.lines[0], box, size, ink, align=-1)
 
 
 def _wrapped(
-    parts: Sequence[str], bold: int, box: Box, size: int, typeface: Typeface
+    parts: Sequence[str], bold: Sequence[int], box: Box, size: int, typeface: Typeface
 ) -> list[_PlacedText]:
-    """Break parts into the lines of a box, or return nothing if they do not fit. The first ones are ``bold``."""
+    """Break parts into the lines of a box, or return nothing if they do not fit. ``bold`` has the places of the bold ones."""
     placed: list[_PlacedText] = []
     line, x = -1, box.w
     for at, part in [
         (at, part) for at, whole in enumerate(parts) for part in whole.split(_SEPARATOR)
     ]:
-        if x + (wide := typeface.width(_SEPARATOR + part, size, bold=at < bold)) <= box.w:
+        if x + (wide := typeface.width(_SEPARATOR + part, size, bold=at in bold)) <= box.w:
             placed.append((at, _SEPARATOR.lstrip() + part, line, x + typeface.width(" ", size)))
             x += wide
             continue
         rest = " ".join(part.split())
         while words := typeface.line_parts(rest):
             starts = ("".join(words[:count]).rstrip() for count in range(len(words), 0, -1))
-            text, line = first_fitting(starts, size, box.w, typeface, bold=at < bold), line + 1
+            text, line = first_fitting(starts, size, box.w, typeface, bold=at in bold), line + 1
             if not text or (line and (line + 1) * TEXT_LINE * size > box.h + 2):
                 return []
             placed.append((at, text, line, 0))
-            rest, x = rest[len(text) :].lstrip(), typeface.width(text, size, bold=at < bold)
+            rest, x = rest[len(text) :].lstrip(), typeface.width(text, size, bold=at in bold)
     return placed
 
 

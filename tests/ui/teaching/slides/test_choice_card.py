@@ -73,6 +73,15 @@ def test_only_a_visible_role_finds_actions(hidden: set[str], count: int) -> None
     assert len(OfferSearch(offers.copy).find("follower read")) == count
 
 
+@pytest.mark.parametrize(
+    "typed", ["What if the leader crashes right now?", "And if we kill the leader here?"]
+)
+def test_an_action_on_the_picture_comes_before_stories(typed: str) -> None:
+    detours = Mock(obstacle="", position=board(COMMITTED, "5").moment)
+    offers = [prepared_stories(Mock(), Mock(shown=None)), *action_offers(detours, Secrecy())]
+    assert OfferSearch(offers.copy).find(typed)[0].title == "Cluster: Crash the leader"
+
+
 def pause(card: ChoiceCard) -> None:
     for timer in [timer for timer in card.findChildren(QTimer) if timer.isActive()]:
         timer.stop()

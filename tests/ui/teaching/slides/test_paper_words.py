@@ -90,6 +90,14 @@ def test_both_aids_wait_for_the_answer_of_a_poll(person, talk):
 
 
 @pytest.mark.long
+def test_a_diagram_names_its_rpcs(person):
+    present(person, "third-class", 2, 1)
+    click_remote(person, "W")
+    arrows = person.window.stage.diagram.sheet.panels[0].places.diagram.arrows
+    assert "RequestVote, term 2" in {arrow.label for arrow in arrows}
+
+
+@pytest.mark.long
 def test_the_names_stay_on_the_next_slide(person, talk):
     show = talk(0)
     click_remote(person, "W")

@@ -14,7 +14,7 @@ from raftviz.ui.base.theme.tile_shape import COMMIT_WORDS
 from raftviz.ui.stage.diagram.drawing import symbols
 from raftviz.ui.stage.diagram.drawing.panel_drawing import PanelDrawing
 from raftviz.ui.stage.diagram.events.lanes import lane_state, log_tiles
-from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, commit_width
 
 KEY_WIDTH = 25
 """The room for the key below the logs, in text sizes."""
@@ -28,14 +28,31 @@ class EndDrawing(PanelDrawing):
         harm = self._scope.until(self.now).harm
         has_logs = self._sheet.log_columns and not self.now.secrecy.hides_cards
         right = self._panel.frame.right
+        left, width = self._area.x + self._area.w, commit_width(self._scope, self._font)
+        if width and self.now.secrecy.names_commit_indexes:
+            yield from self._commit_indexes(left, width)
         if self._scope.cited or not has_logs:
-            yield from self._roles(self._sheet.logs_left if has_logs else right, harm)
+            yield from self._roles(left + width, self._sheet.logs_left if has_logs else right, harm)
         if has_logs:
             servers = {lane: y for lane, y in self._ys.items() if lane > 0}
             yield from self._logs(servers, self._sheet.logs_left, harm)
 
-    def _roles(self, right: float, harm: Harm) -> Drawing:
-        now, theme, font, left = self.now, self._theme, self._font, self._area.x + self._area.w
+    def _commit_indexes(self, left: float, width: float) -> Drawing:
+        hosts, ink, font = self.now.state.hosts, self._theme.text, self._font
+        boxes = {
+            lane: Box(left, y - 0.8 * font, width, 1.6 * font)
+            for lane, y in self._ys.items()
+            if lane in hosts
+        }
+        for lane, box in boxes.items():
+            host = hosts[lane]
+            if box is min(boxes.values()):
+                yield self._text("commitIndex", box.moved(0, -1.55 * font), ink)
+            if host.is_up and "commit_index" not in host.unknown:
+                yield self._text(str(host.server.commit_index), box, ink, bold=True)
+
+    def _roles(self, left: float, right: float, harm: Harm) -> Drawing:
+        now, theme, font = self.now, self._theme, self._font
         states = {lane: lane_state(now, lane, now.count) for lane in self._ys}
         # Without their terms, two leaders would look illegal.
         has_rivals = sum(state.leads for state in states.values() if state) > 1

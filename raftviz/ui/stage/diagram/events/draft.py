@@ -368,7 +368,9 @@ def _agreement(request: MessageArrow) -> LaneSign:
     message = request.flight.message
     if isinstance(message, PreVoteRequest):
         return LaneSign("yes", "would vote")
-    is_plain = isinstance(message, AppendEntriesRequest) and request.label != STILL_LEADER
+    is_plain = isinstance(message, AppendEntriesRequest) and not request.label.endswith(
+        STILL_LEADER
+    )
     return LaneSign("yes", "ok" if is_plain else "yes", request.term)
 
 

@@ -196,6 +196,10 @@ class MessageIndex:
             label = STORED
         elif words.is_routine and serves_read(message, sender, flight.target):
             label = STILL_LEADER
+        is_rpc = flight.source > 0 and flight.target > 0 and not isinstance(message, RESPONSES)
+        if is_rpc and self._end.secrecy.shows("rpc_names"):
+            name = raft.message_name(message)
+            label = f"{name}: {label}" if label == STILL_LEADER else name
         receiver = None if arrival is None else self._branch[arrival].before
         is_stale = isinstance(receiver, Host) and receiver.server.current_term > term
         names_term = term and (is_stale or isinstance(message, raft.RequestVoteRequest))

@@ -25,6 +25,7 @@ from raftviz.ui.stage.diagram.layout.sizes import (
 # These lengths are multiples of the text size.
 FOLD_WIDTH, LINE_HEIGHT, TITLE_SCALE, FOOT_HEIGHT = 1.1, 1.45, 1.1, 1.2
 ROLE_WIDTH, _RULER_HEIGHT, _TITLE_PADDING = 6.0, 1.5, 0.45
+_COMMIT_WIDTH = 7.0
 _NARROWEST_TILE, _WIDEST_TILE = 3.0, 5.5
 
 _MARGIN = SIGN_HEIGHT / 2 + NOTE_HEIGHT + 0.1
@@ -174,14 +175,22 @@ def _names_width(scope: DiagramScope, lanes: list[int], width: float, sizes: Dia
     return min(max(sizes.words(text).w for text in texts), width / 5) + 0.8 * sizes.font
 
 
+def commit_width(scope: DiagramScope, font: int) -> float:
+    """Return the width of the column of commit indexes. It keeps its room while a question hides them."""
+    secrecy = scope.end.secrecy
+    return _COMMIT_WIDTH * font if secrecy.paper_words or secrecy.names_commit_indexes else 0.0
+
+
 def _ends_width(diagrams: Sequence[Diagram], logs: Sequence[int], sizes: DiagramSizes) -> float:
     font = sizes.font
+    commits = commit_width(diagrams[0].scope, font)
     if not logs:
-        return font * ROLE_WIDTH
+        return commits + font * ROLE_WIDTH
     text = sizes.pill(longest_text(diagrams, logs)).w
     return (
         len(logs) * min(max(text, _NARROWEST_TILE * font), _WIDEST_TILE * font)
         + 2 * FOLD_WIDTH * font
+        + commits
         + (ROLE_WIDTH * font if diagrams[0].scope.cited else 0.0)
     )
 

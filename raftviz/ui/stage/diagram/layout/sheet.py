@@ -7,7 +7,7 @@ import attrs
 from raftviz.ui.base.theme.geometry import Box
 from raftviz.ui.stage.diagram.events.twins import SharedParts
 from raftviz.ui.stage.diagram.layout.chain import ChainLayout
-from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, ROLE_WIDTH, PanelFrame
+from raftviz.ui.stage.diagram.layout.frame import FOLD_WIDTH, ROLE_WIDTH, PanelFrame, commit_width
 from raftviz.ui.stage.diagram.layout.placement import Placement
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
@@ -60,7 +60,7 @@ class DiagramSheet:
         """Where the logs begin. In an answer, the roles stand between them and the lanes."""
         places = self.panels[0].places
         roles = ROLE_WIDTH * self.sizes.font if places.diagram.scope.cited else 0
-        return places.area.at(1, 0)[0] + roles
+        return places.area.at(1, 0)[0] + commit_width(places.diagram.scope, self.sizes.font) + roles
 
     @property
     def gray_key(self) -> Box:

@@ -25,10 +25,19 @@ DAMAGED_DISK = "disk is damaged"
 _DISK_DETAILS = frozenset({"disks", "voted_for"})
 
 
+class CommitFact(str):
+    """The commit index among the paper's words. It begins its line on every card."""
+
+    __slots__ = ()
+
+
 def facts_of(state: StageState, host: Host, commit_index: int | None = None) -> Lines:
     """Return the facts about a server, the most important first. A hidden commit index is None."""
     around, facts = state.backdrop.around, list[str]()
-    if commit_index is not None and host.is_up and _shows_commit_index(state):
+    if state.moment.secrecy.names_commit_indexes:
+        if host.is_up and "commit_index" not in host.unknown:
+            facts.append(CommitFact(f"commitIndex {host.server.commit_index}"))
+    elif commit_index is not None and host.is_up and _shows_commit_index(state):
         facts.append(f"commitIndex {commit_index}")
     if state.moment.secrecy.hides_cluster:
         return tuple(facts)

@@ -27,7 +27,9 @@ def action_offers(detours: Detours, secrecy: Secrecy) -> list[WhatIfOffer]:
 
     def choices(thing: PickedServer | None) -> list[WhatIfOffer]:
         actions = (offer for offer in possible(offers_for(moment, thing)) if not offer.is_group)
-        return [WhatIfOffer(offer.title, partial(perform, offer)) for offer in actions]
+        return [
+            WhatIfOffer(offer.title, partial(perform, offer), is_action=True) for offer in actions
+        ]
 
     servers = [(_role(moment, at, secrecy), PickedServer(at)) for at in moment.state.hosts]
     return [

@@ -17,6 +17,8 @@ class WhatIfOffer:
     """What the search writes before the choices of this group, instead of its name."""
     is_group: bool = False
     """Whether other choices follow."""
+    is_action: bool = False
+    """Whether it acts on the cluster that's shown, instead of opening another run or slide."""
 
     @property
     def title(self) -> str:

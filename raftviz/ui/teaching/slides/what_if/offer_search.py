@@ -18,6 +18,9 @@ from raftviz.ui.teaching.slides.what_if.offer import WhatIfOffer
 _INNER_WORD = re.compile(r"(?<=[a-z])[A-Z][a-z]+")
 """A later part of a name such as “InstallSnapshot”."""
 
+_HERE = re.compile(r" (here|suddenly)\b", re.IGNORECASE)
+"""Words that only point at the present moment, which no title has."""
+
 
 class OfferSearch:
     """Searches the choices that ``questions`` lead to. It reads them at the first search."""
@@ -30,12 +33,21 @@ class OfferSearch:
         return {offer.title: offer for offer in _flattened(self._questions())}
 
     def find(self, typed: str) -> list[WhatIfOffer]:
-        """Return the choices whose titles have the typed words, or else words with the same meaning."""
-        offers = self._offers.values()
-        if named := [offer for offer in offers if has_words(offer.title, typed)]:
+        """Return the choices whose titles have the typed words, or else words with the same meaning.
+
+        A phrase such as “the leader crashes” is about the picture, so its actions come first, in any wording.
+        """
+        typed = _HERE.sub("", typed)
+        offers, is_phrase = self._offers.values(), len(typed.split()) > 1
+        named = [offer for offer in offers if has_words(offer.title, typed)]
+        if named and not is_phrase:
             return named
-        similar = _similar_titles(self._offers, typed)
-        return [offer for offer in offers if offer.title in similar]
+        titles = _similar_titles(self._offers, typed)
+        similar = [offer for offer in offers if offer.title in titles]
+        found = named or similar
+        actions = [offer for offer in found if offer.is_action]
+        actions = actions or [offer for offer in similar if offer.is_action]
+        return [*actions, *(offer for offer in found if not offer.is_action)]
 
 
 def has_words(title: str, typed: str) -> bool:
