@@ -111,10 +111,8 @@ def swatches() -> list[Piece]:
     return [piece for piece in pieces_of(board(COMMITTED), TileLook) if piece.look.is_sample]
 
 
-def test_the_swatches_of_the_key_have_the_colors_of_the_newest_tile():
-    tiles = [it.look for it in pieces_of(board(COMMITTED), TileLook) if not it.look.is_sample]
-    term = max(look.term for look in tiles)
-    fills = [fill_and_ink(term, commit, LIGHT)[0] for commit in ("known", "open")]
+def test_the_swatches_of_the_key_have_the_color_of_no_term():
+    fills = [LIGHT.muted, LIGHT.raised]
     assert [first_figure(piece).fill for piece in swatches()] == fills
 
 

@@ -199,7 +199,7 @@ def _sample(box: Box, look: TileLook, theme: Theme) -> Drawing:
     if look.is_in_memory:
         yield Figure(contour, fill=theme.faint, has_stripes=True)
     if is_known:
-        yield from padlock(box.at(0.5, 0.5), 0.58 * box.h, ink)
+        yield from padlock(box.at(0.5, 0.5), 0.58 * box.h, ink if look.term else theme.surface)
 
 
 def _tile_line(

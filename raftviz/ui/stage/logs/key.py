@@ -60,7 +60,7 @@ _KeyLine = dict[Look, str]
 
 _PLURALS = {MACHINE_TITLES["seats"]: MACHINE_TITLES["seats"], STATE_MACHINE: "state machines"}
 
-_SMALLEST_KEY_PX = 14
+_SMALLEST_KEY_PX, _PROJECTED_KEY_PX = 14, 18
 
 _LONG_KEY = 54
 """From this width on, in multiples of the text size, the arrow of the moves has its long explanation."""
@@ -87,7 +87,8 @@ def key_symbols(
         groups += (_KNOWN, _OPEN), (_HIDDEN,)
     elif known and table.hides_commits:
         groups.append((_ALL_HIDDEN,))
-    groups += [(DIFFERS_SAMPLE,)] if _has_marked_tile(table) else []
+    differing = [(DIFFERS_SAMPLE,)] if _has_marked_tile(table) else []
+    groups += differing
     has_pole = any(row.read and row.read.index is not None for row in table.rows)
     groups += [(PointerLook("read_index"),)] if has_pole else []
     if any(row.body.durable < NEVER for row in table.rows) and not of_cards:
@@ -95,6 +96,8 @@ def key_symbols(
     # While the committed log is shown, only what each server knows of it is hidden.
     reworded = () if table.has_commits else (_HIDDEN, _ALL_HIDDEN)
     words = _KEY_WORDS | dict.fromkeys(reworded, (HIDDEN_COMMITS,))
+    # On a slide, a shorter wording keeps the text of three symbols large.
+    words |= {_KNOWN: (*words[_KNOWN], "committed")} if of_cards and differing else {}
     things = ["disks"] if table.hides_disks else []
     if known and (values := table.hidden_values):
         things.append(_PLURALS.get(values, "values"))
@@ -111,8 +114,7 @@ def key_symbols(
         words = words | {
             look: (f"{text}, tracked by {owner}", text) for look, text in stored.items()
         }
-    tiles = _colored_samples(table)
-    return tuple([tuple([(tiles.get(it, it), words[it]) for it in group]) for group in groups])
+    return tuple([tuple([(it, words[it]) for it in group]) for group in groups])
 
 
 def _has_marked_tile(table: LogsTable) -> bool:
@@ -121,15 +123,6 @@ def _has_marked_tile(table: LogsTable) -> bool:
         is_committed_entry(log, min(log.last_index, committed.last_index), committed) is False
         for log in table.extent.logs
     )
-
-
-def _colored_samples(table: LogsTable) -> dict[Look, Look]:
-    """Give the solid and the pale sample the color of the newest tile of their kind."""
-    has_colors = table.has_terms or table.has_roles
-    bodies = [row.body for row in table.rows if has_colors and row.body.known is not None]
-    solid = max([body.log.term_at(body.known or 0) or 0 for body in bodies], default=0)
-    pale = max([body.log.last_term for body in bodies], default=0) or 1
-    return {_KNOWN: replace(_KNOWN, term=solid or pale), _OPEN: replace(_OPEN, term=pale)}
 
 
 def _other_symbols(table: LogsTable, *, explains_timer: bool) -> Iterator[tuple[Look, ...]]:
@@ -160,7 +153,8 @@ def key_line(
     size, line = grid.shape.small, grid.footer
     if grid.room.needs:  # The key of a slide is smaller than its cards, so that it is complete.
         shortest = sum(text_width(texts[-1], size) / size + 2 for _, texts in chain(*groups))
-        size = max(_SMALLEST_KEY_PX, int(min(0.85 * size, line.w / (shortest + 0.5))))
+        wanted = max(0.85 * size, min(size, _PROJECTED_KEY_PX))
+        size = max(_SMALLEST_KEY_PX, int(min(wanted, line.w / (shortest + 0.5))))
     left = line.x + (sum(box.w for box in grid.links) + size / 2 if grid.room.has_menus else 0.0)
     if grid.room.has_mishaps:
         arrow = line._replace(x=left, w=MISHAP_ARROW * size)
