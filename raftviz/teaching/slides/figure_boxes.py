@@ -4,14 +4,15 @@
 """
 
 from collections.abc import Mapping
+from itertools import chain
+from string import ascii_lowercase
 
 import attrs
 
 from raftviz.core.explain.captions.caption import Caption
-from raftviz.core.explain.trace.hidden_lines import hides_trace
 from raftviz.core.explain.trace.line import Mark, TraceLine
-from raftviz.core.explain.trace.step_trace import step_trace
-from raftviz.core.reference.rulebook import CHAPTER_OF, CHAPTERS, RULES, Chapter, FigureBox
+from raftviz.core.explain.trace.step_trace import DEFINED_BY, StepTrace, step_trace
+from raftviz.core.reference.rulebook import CHAPTER_OF, CHAPTERS, RULES, Chapter, FigureBox, Rule
 from raftviz.core.sim.history import Moment
 from raftviz.raft.server import Candidate, Leader
 from raftviz.teaching.lessons.model.paper_text import rule_item
@@ -36,8 +37,11 @@ BOXES: Mapping[str, Chapters] = {
 }
 """The boxes, by the names that a plan uses."""
 
-RUNNING, WHOLE = "yes", "all"
-"""The other values of the setting ``figure``: the box that's running at each stop, and each box in turn."""
+RUNNING, WHOLE, OVERVIEW = "yes", "all", "overview"
+"""The other values of the setting ``figure``: the box that's running, each box in turn, and all at once."""
+
+VARIABLES: Mapping[str, str] = {rule: name for name, rule in DEFINED_BY.items()} | {"log": "log[]"}
+"""The paper's name for the variable that a line defines, by the id of the rule."""
 
 SENTENCES: Mapping[str, str] = {
     "state": "What each server stores, on disk and in memory.",
@@ -47,6 +51,7 @@ SENTENCES: Mapping[str, str] = {
     "followers": "A follower only responds, until its timer runs out.",
     "candidates": "A candidate wins, follows the winner, or tries again.",
     "leaders": "A leader appends commands, replicates them, and decides what's committed.",
+    OVERVIEW: "These rules elect a leader and keep the logs identical.",
 }
 """What a slide without a cluster says below each box."""
 
@@ -66,12 +71,34 @@ class ShownBox:
     @classmethod
     def whole(cls, name: str) -> "ShownBox":
         """Return the box with this name for a slide that shows nothing else."""
-        return cls(BOXES[name], is_whole=True)
+        boxes = BOXES.values() if name == OVERVIEW else (BOXES[name],)
+        return cls(tuple(chain(*boxes)), is_whole=True)
+
+    @property
+    def is_overview(self) -> bool:
+        """Whether this is the whole figure at once, with only the titles of its lines."""
+        return self.is_whole and self.chapters not in BOXES.values()
 
     @property
     def title(self) -> str:
         """The title bar."""
-        return f"Figure 2: {self.chapters[0].box}"
+        return "Figure 2" if self.is_overview else f"Figure 2: {self.chapters[0].box}"
+
+    @property
+    def source(self) -> str:
+        """Where students find these rules in the paper."""
+        cited = (rule.section.split(", ") for it in self.chapters for rule in it.rules)
+        sections = sorted({section[:4] for section in chain(*cited) if section.startswith("§5.")})
+        span = "–".join(dict.fromkeys(sections[:1] + sections[-1:]))
+        return f"From the paper, in other words ({span})"
+
+
+def step_number(rule: Rule) -> str:
+    """Return the number of a line. The parts of one step get letters, such as “2b”."""
+    parts = [other.id for other in CHAPTER_OF[rule.id].rules if other.number == rule.number]
+    if rule.number and len(parts) > 1:
+        return rule.number + ascii_lowercase[parts.index(rule.id)]
+    return rule.number
 
 
 def hides_figure(moment: Moment) -> bool:
@@ -84,10 +111,21 @@ def hides_figure(moment: Moment) -> bool:
 
 
 def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int = 0) -> ShownBox:
-    """Return the box with this name, or else the one whose line decided the step that the caption tells."""
+    """Return the box with this name, or else the one whose line decided the step that the caption tells.
+
+    If that step has no line to mark, the sender of the newest message in flight provides the lines.
+    """
     moment = attrs.evolve(moment, secrecy=moment.secrecy.for_figure_box)
     told = moment.count - 1 if caption.event is None else caption.event
-    trace = step_trace(moment, told, caption.wave, selected)
+    box = _marked_box(moment, step_trace(moment, told, caption.wave, selected), name)
+    senders = [it.source for it in moment.state.flights.values() if it.source in moment.state.hosts]
+    if box.lines or not senders:
+        return box
+    trace = step_trace(moment, told, caption.wave, senders[-1], looks_back=True)
+    return _marked_box(moment, trace, name)
+
+
+def _marked_box(moment: Moment, trace: StepTrace | None, name: str) -> ShownBox:
     host = moment.state.hosts.get(trace.server) if trace else None
     # A crash has the line about restarts, which the server hasn't run yet.
     group = trace.groups[trace.main_group] if trace and host and host.is_up else ()
@@ -102,7 +140,7 @@ def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int 
         line.rule: _values(line, moment) for line in (*ran, deciding) if line and line.rule in ids
     }
     if trace is None or not lines:
-        return ShownBox(chapters, "" if hides_trace(moment) else "Nothing to mark in this step.")
+        return ShownBox(chapters)
     status = f"{moment.naming.name(trace.server)} just ran the marked lines."
     return ShownBox(chapters, status, lines, deciding.rule if deciding else "")
 
@@ -127,8 +165,9 @@ def _values(line: TraceLine, moment: Moment) -> str:
 
 def box_markdown(box: ShownBox) -> str:
     """Return all lines of a box for a handout or a web page."""
-    parts = [f"**{box.title}**"]
+    parts = [f"**{box.title}**", box.source]
     for chapter in (chapter for chapter in box.chapters if chapter.box is not FigureBox.BEYOND):
-        items = (rule_item(rule.for_beginners) for rule in chapter.rules)
-        parts += f"*{chapter.heading}*", "\n".join(items)
+        rules = (attrs.evolve(it.for_beginners, number=step_number(it)) for it in chapter.rules)
+        heading = chapter.title if box.is_overview else chapter.heading
+        parts += f"*{heading}*", "\n".join(map(rule_item, rules))
     return "\n\n".join(parts)

@@ -38,7 +38,7 @@ from raftviz.teaching.lessons.sharing.shared_run import (
     shared_step,
     sides_of,
 )
-from raftviz.teaching.slides.figure_boxes import box_at, box_markdown
+from raftviz.teaching.slides.figure_boxes import ShownBox, box_at, box_markdown
 from raftviz.teaching.slides.retold_step import retold_step
 from raftviz.teaching.slides.slide_runs import SPEEDS, SlideRun
 from raftviz.teaching.slides.stop_choices import StopChoices
@@ -193,6 +193,8 @@ class PreparedSlide:
 
     def _figure_passages(self) -> list[str]:
         """Return each box of Figure 2 that the stops show, once. They come after the slide's question."""
+        if self.shows_only_figure:
+            return [box_markdown(ShownBox.whole(stop.name)) for stop in self.stops]
         boxes = []
         for stop in filter(self.figure_at, self.stops):
             cursor = self.session.second_cursor()

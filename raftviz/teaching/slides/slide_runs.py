@@ -63,7 +63,7 @@ from raftviz.teaching.slides.class_plan import (
     RUNS,
     SLIDE_RUN_DIRECTIVES,
 )
-from raftviz.teaching.slides.figure_boxes import BOXES, RUNNING, WHOLE
+from raftviz.teaching.slides.figure_boxes import BOXES, OVERVIEW, RUNNING, WHOLE
 from raftviz.teaching.slides.slide_run_decisions import predicted_decision
 from raftviz.teaching.slides.stop_choices import stop_name
 from raftviz.teaching.slides.story_steps import STEP_NAME
@@ -93,7 +93,7 @@ SPEEDS = {"steps": None, "auto": None, "slowly": Fraction(1, 50)}
 PICTURES = ("stage", "logs", "figure")
 """The values of the setting ``picture``. A figure shows only the terms of the entries, like the paper."""
 
-FIGURES = (RUNNING, *BOXES, WHOLE)
+FIGURES = (RUNNING, *BOXES, WHOLE, OVERVIEW)
 """The values of the setting ``figure``."""
 
 LONGEST_US = 10 * US_PER_S
@@ -256,10 +256,8 @@ def _without_run(directives: Sequence[Directive], moment: Directive) -> SlideRun
     if figure not in ("", RUNNING) and len(directives) == len(settings) == 1:
         empty = Session.of_settings(Settings())
         return SlideRun(empty, empty.cursor, empty.cursor, figure=figure, has_run=False)
-    if figure == WHOLE:
-        alone = (
-            "“figure: all” fills the slide. Delete its other settings, its run, and its question"
-        )
+    if figure in (WHOLE, OVERVIEW):
+        alone = f"“figure: {figure}” fills the slide. Delete its other settings, its run, and its question"
         raise moment.error(alone, settings["figure"][1])
     return None
 

@@ -9,7 +9,7 @@ from raftviz.core.sim.secrecy.rules import NO_SECRETS, OPEN_QUESTION, Secrecy
 from raftviz.core.sim.secrecy.sources import of_story
 from raftviz.system.generators import result_of
 from raftviz.teaching.slides.class_plan import read_plan
-from raftviz.teaching.slides.figure_boxes import BOXES
+from raftviz.teaching.slides.figure_boxes import BOXES, ShownBox, step_number
 from raftviz.teaching.slides.preparation import preparing
 from raftviz.teaching.slides.prepared_slide import SlideError
 from raftviz.teaching.slides.stop_pages import pages_by_stop, stop_pages
@@ -36,12 +36,31 @@ def test_the_box_follows_the_line_that_decides():
 
 def test_a_stop_without_a_rule_shows_an_unmarked_box():
     first = boxes_of(slide_with(ELECTION + "figure: yes"))[0]
-    assert (first.chapters, first.lines) == (BOXES["followers"], {})
+    assert (first.chapters, first.lines, first.status) == (BOXES["followers"], {}, "")
 
 
 def test_a_crash_marks_no_line():
     run = "```{session}\nraft 1\ncluster 3 seed=1\nrun 10ms\ncrash S1\n```"
     assert not boxes_of(slide_with("at: 10ms\nfigure: yes", run))[-1].lines
+
+
+def test_a_message_in_flight_marks_the_line_that_sent_it():
+    actions = "timeout S1\nrun 3ms\ncut S1 <-> S3\nrun 1ms"
+    run = f"```{{session}}\nraft 2\ncluster 3 seed=1 latency=10ms\n{actions}\n```"
+    assert "request-votes" in boxes_of(slide_with("at: 4ms\nfigure: yes", run))[-1].lines
+
+
+def test_the_parts_of_one_step_have_letters():
+    assert [*map(step_number, BOXES["request_vote"][-1].rules)] == ["1", "2a", "2b", "2c"]
+
+
+def test_a_box_names_its_sections():
+    assert ShownBox.whole("candidates").source.endswith("(§5.2)")
+
+
+def test_the_overview_is_one_page():
+    (page,) = result_of(stop_pages("", slide_with("figure: overview")))
+    assert page.box.is_overview
 
 
 def test_hidden_details_dont_hide_the_marks():
@@ -83,6 +102,7 @@ def test_on_a_page_the_box_follows_the_question():
     [
         ("figure: leeders", "must be one of these"),
         (ELECTION + "figure: all", "fills the slide"),
+        (ELECTION + "figure: overview", "fills the slide"),
         ("figure: yes", "needs either"),
     ],
 )

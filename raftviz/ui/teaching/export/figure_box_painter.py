@@ -6,8 +6,8 @@ from html import escape
 from PySide6.QtCore import QRectF
 from PySide6.QtGui import QFont, QPainter, QTextDocument
 
-from raftviz.core.reference.rulebook import Rule
-from raftviz.teaching.slides.figure_boxes import ShownBox
+from raftviz.core.reference.rulebook import FigureBox, Rule
+from raftviz.teaching.slides.figure_boxes import BOXES, VARIABLES, Chapters, ShownBox, step_number
 from raftviz.ui.base.theme.chart_style import colored, pen
 from raftviz.ui.base.theme.theme import Theme, blend
 from raftviz.ui.panels.rules.rich_buttons import MARKER, with_identifiers
@@ -20,6 +20,12 @@ BOX_SHARE = 0.34
 """The part of a slide's width that a box takes beside the picture."""
 
 _MOST_PX, _TINY_PX = 28, 8
+
+_OVERVIEW_COLUMNS = (
+    ("state", "append_entries"),
+    ("request_vote", "all_servers", "followers"),
+    ("candidates", "leaders"),
+)
 
 
 def box_document(box: ShownBox, area: QRectF, theme: Theme, zoom: float = 1.0) -> QTextDocument:
@@ -57,6 +63,9 @@ def paint_box(painter: QPainter, area: QRectF, document: QTextDocument, theme: T
 
 def _wordings(box: ShownBox) -> Iterator[str]:
     """Yield the box with ever fewer details. The deciding line keeps its exact words the longest."""
+    if box.is_overview:
+        yield _overview(box)
+        return
     rules = [rule for chapter in box.chapters for rule in chapter.rules]
     ids, steps = [rule.id for rule in rules], [rule.id for rule in rules if not rule.fields]
     yield _html(box, ids, ids)
@@ -70,25 +79,56 @@ def _wordings(box: ShownBox) -> Iterator[str]:
         yield _html(box, box.lines, [box.deciding])
 
 
+def _overview(box: ShownBox) -> str:
+    """Return all boxes side by side, with the names of the variables and the titles of the steps."""
+    columns = [[row for name in it for row in _summary(BOXES[name])] for it in _OVERVIEW_COLUMNS]
+    columns[0].append(f'<td class="muted"><br>{box.source}</td>')
+    return _table(["".join(f'<td width="33%">{_table(rows)}</td>' for rows in columns)])
+
+
+def _summary(chapters: Chapters) -> Iterator[str]:
+    first = chapters[0]
+    yield _bar(first.heading if first.box is FigureBox.SERVERS else first.box)
+    for chapter in chapters:
+        if names := [f"`{VARIABLES[rule.id]}`" for rule in chapter.rules if rule.id in VARIABLES]:
+            yield f"<td>{escape(chapter.heading)}: {with_identifiers(', '.join(names))}</td>"
+        else:
+            yield from (f"<td>{_title(rule)}</td>" for rule in chapter.rules if not rule.fields)
+
+
+def _bar(title: str) -> str:
+    return f'<td class="bar" align="center"><b>{title}</b></td>'
+
+
+def _table(rows: list[str]) -> str:
+    return f'<table width="100%" cellspacing="0"><tr>{"</tr><tr>".join(rows)}</tr></table>'
+
+
+def _title(rule: Rule) -> str:
+    return with_identifiers(f"{step_number(rule)}. {rule.title}" if rule.number else rule.title)
+
+
 def _html(box: ShownBox, listed: Container[str], detailed: Container[str]) -> str:
-    rows = [f'<td class="bar" align="center"><b>{box.title}</b></td>']
+    rows = [_bar(box.title), f'<td class="muted">{box.source}</td>']
     if box.status:
         rows.append(f"<td>{escape(box.status)}</td>")
     for chapter in box.chapters:
         if rules := [rule for rule in chapter.rules if rule.id in listed]:
             rows.append(f'<td><b class="muted">{escape(chapter.heading)}</b></td>')
             rows += (_line(rule, box, is_detailed=rule.id in detailed) for rule in rules)
-    return f'<table width="100%" cellspacing="0"><tr>{"</tr><tr>".join(rows)}</tr></table>'
+    return _table(rows)
 
 
 def _line(rule: Rule, box: ShownBox, *, is_detailed: bool) -> str:
     decides, values = rule.id == box.deciding, unbroken_html(box.lines.get(rule.id, ""))
-    title = with_identifiers(f"{rule.number}. {rule.title}" if rule.number else rule.title)
+    title = _title(rule)
     if is_detailed:
         words = with_identifiers(" ".join(rule.for_beginners.paragraphs()))
         text = f"<b>{title}.</b> {words}"
     elif rule.fields:
         text = f"{title}: {with_identifiers(', '.join(rule.fields))}"
+    elif rule.id in VARIABLES:
+        text = f"<code>{VARIABLES[rule.id]}</code>: {title}"
     else:
         text = title
     if decides:

@@ -161,3 +161,10 @@ def test_a_low_box_leaves_out_details_before_it_shrinks_its_text():
     document = box_document(shown, QRectF(0, 0, 460, 420), LIGHT)
     assert document.defaultFont().pixelSize() >= LEAST_PX
     assert "heartbeats while" not in document.toPlainText()
+
+
+@pytest.mark.usefixtures("person")
+@pytest.mark.parametrize("name", ["state", "overview"])
+def test_a_short_box_keeps_the_names_of_the_variables(name):
+    shown = ShownBox.whole(name) if name == "overview" else ShownBox(BOXES[name])
+    assert "lastApplied" in box_document(shown, QRectF(0, 0, 460, 200), LIGHT).toPlainText()
