@@ -36,11 +36,13 @@ CLAIMS = {
         "saved": "S1.last_applied == 2",
         "crash": "crashed(S1)",
         "restart": "S1.last_log_index == 2 and S1.commit_index == 0 and S1.last_applied == 0",
+        "heartbeat": "in_flight(Heartbeat) == 1 and S1.commit_index == 0",
         "rebuilt": 'S1.commit_index == 2 and value(S1, "seat 2") == "Bob"',
     },
     "How many copies are enough?": {"majority": 'copies("book Bob") == 3 and received("seat 2")'},
     "A second candidate": {"refused": "leader == S4 and S5.term == 2 and votes(S5) == 2"},
     "The network splits": {
+        "votes": "in_flight(RequestVoteResponse) == 2 and S2.term == 3",
         "two leaders": 'leaders == 2 and S4.term == 2 and copies("book Bob") == 5',
         "one commit": 'received("seat 3") and committed("book Dan") and waiting == 2',
         "step down": 'S4.term == 3 and S4.role == "follower"',

@@ -1,12 +1,12 @@
 """After its opening slide, the first class tells the story of one cluster."""
 
 import re
-from itertools import pairwise
+from itertools import chain, pairwise
 
 import pytest
 
 from raftviz.core.session.selection import PickedMessage
-from raftviz.teaching.slides.figure_boxes import BOXES
+from raftviz.teaching.slides.figure_boxes import BOXES, ShownBox
 from raftviz.teaching.slides.stop_choices import read_choices
 from tests.teaching.slides.prepared_slides import prepared
 from tests.teaching.slides.ready_classes import CLASSES, slides_of, titled
@@ -76,7 +76,8 @@ def test_the_timeouts_in_a_sentence_are_those_of_the_timers(title):
 def test_the_class_ends_on_every_box_of_figure_2():
     *_, last = (slide for slide in slides_of(CLASSES[0]) if slide.minutes)
     slide = prepared(last)
-    assert [*map(slide.figure_at, slide.stops)] == [*BOXES]
+    shown = ShownBox.whole(slide.figure_at(slide.stops[-1]))
+    assert shown.chapters == tuple(chain(*BOXES.values()))
 
 
 @pytest.mark.parametrize(

@@ -243,10 +243,9 @@ def test_the_lessons_about_clients_introduce_the_names_in_exams(lesson, names):
 def test_no_slide_draws_the_indexes_that_it_does_not_explain():
     slides = (slide for slide in slides_of(*CLASSES[:2]) if slide.stops)
     drawn = [it for it in slides if "indexes" in prepared(it).session.moment.secrecy.details]
-    assert [slide.title for slide in drawn] == [
-        "The leader repairs the logs", "Backup: nextIndex and matchIndex",
-    ]  # fmt: skip
-    for slide in drawn:
+    assert [slide.title for slide in drawn] == ["Backup: nextIndex and matchIndex"]
+    # The repair draws them only for the receiver of its selected request.
+    for slide in (*drawn, titled("The leader repairs the logs")):
         assert re.search(r"\(nextIndex\).*\(matchIndex\)", prepared(slide).stops[0].sentence)
 
 

@@ -14,6 +14,7 @@ from raftviz.core.scenario.action_grammar import act_from_text
 from raftviz.core.session.selection import PickedServer
 from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.library.catalog import classes_folder
+from raftviz.teaching.slides.stop_choices import read_choices
 from raftviz.ui.base.theme.primitives import Label
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.shell.figure_view import FigureView
@@ -421,6 +422,10 @@ def faults(person: Person) -> list[str]:
     # An ellipsis alone is no shortened text. It stands for the older values of a state machine.
     found = [text for text in (*texts, whole) if "…" in text and text != "…"]
     words = " ".join((*texts, whole, projected(person)))
+    # An author may teach the name of a property. Generated text must do without it.
+    show = window.class_plans.show
+    for sentence in read_choices(show.slide.stops).sentences.values():
+        words = words.replace(sentence, "") if sentence else words
     found += [kind.title for kind in BY_NAME.values() if kind.title in words]
     found += spoken_faults(stage)
     # The teacher's text must fit. A generated text can lose each sentence but its first.
