@@ -17,8 +17,6 @@ _WANTED_STOPS = 3
 """After its start, a chapter gets this many stops, unless its actions and their results need more."""
 
 _DECIDED_BY = {
-    MilestoneKind.RESPONSE: MilestoneKind.COMMIT,
-    MilestoneKind.CAMPAIGN: MilestoneKind.WIN,
     MilestoneKind.FIRST_COPY: MilestoneKind.COMMIT,
     MilestoneKind.COPY: MilestoneKind.COMMIT,
     MilestoneKind.MAJORITY: MilestoneKind.COMMIT,
@@ -51,7 +49,7 @@ class ChapterChoices:
             number = main if main >= before.count else stop.count - 1
             acted = [at for at in self._actions if before.count <= at < stop.count]
             numbers.append(acted[-1] if acted else number)
-        proposed = self._proposed(numbers)
+        proposed = {*self._proposed(numbers), *numbers[-1:]}
         return [
             self._mark(at, self._kinds.get(at, ""), is_proposed=at in proposed) for at in numbers
         ]
@@ -59,6 +57,10 @@ class ChapterChoices:
     def of_caption(self, stop: Cursor) -> StopMark:
         """Return the mark for a caption that a scenario's author has written."""
         return self._mark(stop.count - 1, "", is_proposed=True)
+
+    def of_state(self, stop: Cursor, kind: str, *, is_proposed: bool) -> StopMark:
+        """Return the mark for a stop that tells no event. ``kind`` is “opening” or “outcome”."""
+        return self._mark(stop.count - 1, kind, is_proposed=is_proposed)
 
     def _mark(self, number: int, kind: str, *, is_proposed: bool) -> StopMark:
         # An action that was inserted later has no marks yet, so it doesn't hide the earlier ones.
@@ -71,9 +73,9 @@ class ChapterChoices:
         return attrs.evolve(chosen, place=place, role=role)
 
     def _role(self, count: int, number: int, kind: str) -> str:
-        if not kind:
-            return f"event {number + 1 - count}"
         alike = [at for at, other in self._kinds.items() if other == kind]
+        if not alike:
+            return f"{kind or 'event'} {number + 1 - count}"
         return f"{kind} {len([at for at in alike if count - 1 <= at <= number])}"
 
     def _proposed(self, numbers: Sequence[int]) -> set[int]:

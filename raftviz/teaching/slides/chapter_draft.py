@@ -1,6 +1,6 @@
 """The chapters of a run in the slide editor. Each change goes into the run at once, as an edit that can be undone."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from typing import Any
 
 import attrs
@@ -12,7 +12,8 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.stop_marks import StopMark
 from raftviz.core.session.undo import EditError, checked_name, checked_note, free_name
 from raftviz.system.generators import result_of
-from raftviz.teaching.slides.chapters import TalkChapter, chapters_of
+from raftviz.teaching.slides.chapters import TalkChapter, chapters_of, whole_talk
+from raftviz.teaching.slides.prepared_slide import PreparedSlide
 from raftviz.teaching.slides.story import Story, StoryStep
 from raftviz.teaching.slides.story_draft import StoryDraft
 
@@ -32,6 +33,17 @@ class ChapterStory(Story):
 
     number: int
     shown: tuple[int, ...]
+    talk: PreparedSlide
+    marks: Sequence[StopMark | None]
+
+    def is_proposal(self, step: StoryStep) -> bool:
+        """Return whether the lecturer hasn't written the step's caption."""
+        mark = self.marks[step.index]
+        return mark is not None and not mark.caption
+
+    def layout_of(self, step: StoryStep) -> PreparedSlide:  # noqa: ARG002
+        """All chapters share the layout of the whole talk."""
+        return self.talk
 
     @property
     def steps(self) -> list[StoryStep]:
@@ -66,6 +78,10 @@ class TalkDraft:
         chapter = self.chapters[number]
         return ChapterDraft(chapter, result_of(chapter.preparing(self._drawn)), chapter, None, ())
 
+    def whole(self) -> PreparedSlide:
+        """Return all chapters as one slide."""
+        return result_of(whole_talk(self.chapters).preparing(self._drawn))
+
     def accept(self) -> None:
         """Store the proposals, so that the talk has the stops that the editor shows."""
         if {*self._all_marks()} != {*self._session.stop_marks}:
@@ -74,8 +90,11 @@ class TalkDraft:
     def keep(self, number: int, index: int, *, is_kept: bool) -> None:
         """Leave out a step, or put it back."""
         mark = self.marks[number][index]
-        if mark is None or not index:
-            raise EditError("a chapter always stops at its start")
+        if mark is None:
+            raise EditError("to leave out the start of this chapter, first delete its caption")
+        others = (other for other in self.marks[number] if other is not mark)
+        if not is_kept and not any(other is None or other.is_kept for other in others):
+            raise EditError("a chapter needs at least one stop")
         changed = attrs.evolve(mark, is_kept=is_kept)
         title = "put a stop back" if is_kept else "leave out a stop"
         self._store(title, self._session.bookmarks, old=mark, new=changed)
@@ -83,7 +102,7 @@ class TalkDraft:
     def reword(self, number: int, index: int, text: str) -> None:
         """Give a step the lecturer's caption. An empty text restores the usual one."""
         caption, mark = checked_note(text, "caption"), self.marks[number][index]
-        if mark is None:
+        if mark is None or not (index or self.chapters[number].opening):
             self._describe(number, "edit a caption", caption=caption)
         else:
             changed = attrs.evolve(mark, caption=caption)

@@ -14,8 +14,10 @@ from raftviz.core.session.stop_marks import StopMark
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.events import ActionPerformed
-from raftviz.core.sim.history import Moment
+from raftviz.core.sim.history import Branch, Moment
+from raftviz.core.sim.host import Host
 from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING
+from raftviz.raft.server import Follower, Leader
 from raftviz.teaching.lessons.markup.markdown import as_markdown
 from raftviz.teaching.slides.chapter_choices import ChapterChoices
 from raftviz.teaching.slides.class_plan import Slide
@@ -27,8 +29,8 @@ from raftviz.teaching.slides.story_steps import STEP_NAME, outlining, state_sent
 
 _TITLES: dict[type, str] = {
     acts.Request: "A client's request",
-    acts.Crash: "A server crashes",
-    acts.Restart: "A server restarts",
+    acts.Crash: "{server} crashes",
+    acts.Restart: "{server} restarts",
     acts.Timeout: "A timeout",
     acts.Partition: "A partition",
     acts.Isolate: "A server is cut off",
@@ -50,6 +52,8 @@ class TalkChapter(Slide):
     opening: str
     """The sentence at the start, or an empty text."""
     bookmark: Bookmark
+    is_first: bool
+    """Any later chapter starts with the picture that the class has just seen."""
     marks: tuple[StopMark, ...] | None
     """The lecturer's choices on this branch, or None if the talk makes every stop."""
 
@@ -73,6 +77,8 @@ class TalkChapter(Slide):
             if mark and not mark.is_kept:
                 removed.add(stops[-1].name)
         session = shown or self.session
+        if len(removed) == len(stops):  # A changed past has taken the kept stops away.
+            removed.remove(stops[0].name)
         choices = StopChoices(removed=frozenset(removed))
         slide = PreparedSlide(session, choices, None, SlideRun(session, self.start, self.end))
         slide.add(stops)
@@ -91,18 +97,34 @@ class TalkChapter(Slide):
         if self.marks is None:
             return [(stop, None) for stop in (first, *later)]
         choices = ChapterChoices(self.session, self.end, self.marks)
-        cursors = [stop.cursor for stop in later]
-        marks = (
-            map(choices.of_caption, cursors)
-            if self.captions
-            else choices.of_events(self.start, cursors)
-        )
+        steps: list[tuple[Stop, StopMark | None]]
+        if self.captions:
+            steps = [(stop, choices.of_caption(stop.cursor)) for stop in later]
+        else:
+            marks = choices.of_events(self.start, [stop.cursor for stop in later])
+            steps = [*zip(later, marks, strict=True)]
+            if later:
+                steps[-1:] = self._ending(later[-1], marks[-1], choices)
+        opening = None
         if not self.opening:  # The last event belongs to the previous chapter.
             first = Stop(self.start, sentence=state_sentence(self.session, self.start))
-        opening = None
-        if self.opening != self.bookmark.caption:
-            opening = attrs.evolve(choices.of_caption(self.start), is_kept=True)
-        return [(first, opening), *zip(later, marks, strict=True)]
+            opening = choices.of_state(self.start, "opening", is_proposed=self.is_first)
+            if not any(mark and mark.is_kept for _, mark in steps):
+                opening = attrs.evolve(opening, is_kept=True)
+        elif self.opening != self.bookmark.caption:
+            opening = choices.of_caption(self.start)
+        return [(first, opening), *steps]
+
+    def _ending(
+        self, last: Stop, mark: StopMark, choices: ChapterChoices
+    ) -> list[tuple[Stop, StopMark]]:
+        """Tell the last step over the picture of the chapter's end, unless a later election outdates its words."""
+        session, end = self.session, self.end
+        rest = session.milestones.between(end.branch, last.cursor.count, end.count)
+        if any(told.kind is MilestoneKind.CAMPAIGN for told in rest):
+            outcome = Stop(end, sentence=state_sentence(session, end))
+            return [(last, mark), (outcome, choices.of_state(end, "outcome", is_proposed=True))]
+        return [(Stop(end, sentence=step_sentence(session, last.cursor, is_brief=True)), mark)]
 
     def _finding_counts(self) -> Generator[None, None, list[int]]:
         """Return the counts of each action and its results, and of what leads to a win or a repair."""
@@ -163,6 +185,7 @@ def chapters_of(session: Session, *, proposes: bool = False) -> list[TalkChapter
             captions=tuple(own),
             opening=opening or mark.caption,
             bookmark=mark,
+            is_first=mark is marks[0],
             marks=chosen if is_edited else None,
         )
         chapters.append(chapter)
@@ -175,8 +198,19 @@ def _proposed_title(mark: Bookmark, start: Cursor, end: Cursor) -> str:
         for number in user_actions(end.branch, start.count, end.count):
             event = end.branch[number].event
             if isinstance(event, ActionPerformed) and type(event.act) in _TITLES:
-                return _TITLES[type(event.act)]
+                return _TITLES[type(event.act)].format(server=_server_words(end.branch, number))
     return mark.name
+
+
+def _server_words(branch: Branch, number: int) -> str:
+    """Name the server of an action by the role that it had when it was last running."""
+    for at in range(number, -1, -1):
+        host = branch[at].before
+        if branch[at].part == branch[number].part and isinstance(host, Host) and host.is_up:
+            if isinstance(host.server.role, Leader):
+                return "The leader" if at == number else "The old leader"
+            return "A follower" if isinstance(host.server.role, Follower) else "A candidate"
+    return "A server"
 
 
 def whole_talk(chapters: Sequence[TalkChapter]) -> TalkChapter:

@@ -12,7 +12,7 @@ import attrs
 
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
 from raftviz.teaching.slides.class_plan import Slide
-from raftviz.teaching.slides.prepared_slide import SlideError, Stop
+from raftviz.teaching.slides.prepared_slide import PreparedSlide, SlideError, Stop
 from raftviz.teaching.slides.slide_run_stops import ADDED_STOPS
 from raftviz.teaching.slides.story_draft import Drafting, StoryDraft
 
@@ -48,6 +48,14 @@ class Story:
     """The parts in the order of their questions. A story without a question has one part."""
 
     parts: tuple[StoryDraft, ...]
+
+    def is_proposal(self, step: StoryStep) -> bool:  # noqa: ARG002
+        """Return whether a step's caption is known to be raftviz's own."""
+        return False
+
+    def layout_of(self, step: StoryStep) -> PreparedSlide:
+        """Return the slide whose stops decide what the picture of a step makes room for."""
+        return step.part.prepared
 
     @property
     def slide(self) -> Slide:

@@ -6,9 +6,11 @@ from itertools import chain, pairwise, zip_longest
 
 import attrs
 
+from raftviz.core.changes.change import ChangeKind
+from raftviz.core.changes.detection import changes_of
 from raftviz.core.explain.captions.caption import caption_at, event_caption, state_caption
 from raftviz.core.explain.event_words.action_text import ACTION_LABEL
-from raftviz.core.explain.event_words.change_text import TIMING
+from raftviz.core.explain.event_words.change_text import TIMING, ChangeText
 from raftviz.core.explain.events.milestone_text import milestone_words
 from raftviz.core.explain.moves.titles import played_title
 from raftviz.core.session.bookmarks import Bookmark
@@ -29,12 +31,13 @@ from raftviz.core.sim.actions.types import (
     Whiteboard,
 )
 from raftviz.core.sim.events import ActionPerformed
+from raftviz.core.sim.fault_reasons import RESTART
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.sources import of_slide
 from raftviz.core.sim.staging import Staging
 from raftviz.raft.extensions.reasons import LEAVE_CLUSTER
-from raftviz.raft.sentences import Text, as_phrase, paragraph, say
+from raftviz.raft.sentences import Phrase, Text, as_phrase, paragraph, say
 from raftviz.teaching.slides.story_outline import outcomes, steps_down, user_actions
 
 MOST_STEPS = 200
@@ -133,7 +136,8 @@ def step_sentence(
 ) -> str:
     """Return what has happened in a step. Before a vote, give no reason and no conclusion.
 
-    With ``is_brief``, leave out how long a request took, and the reasons that are about no-ops.
+    With ``is_brief``, leave out how long a request took, what a restarted server will apply, and the reasons
+    that are about no-ops. Instead, tell what a server has caught up on.
     """
     text = _step_text(session, slide_moment(session, cursor), is_before_vote=is_before_vote)
     phrase = as_phrase(text)
@@ -144,8 +148,12 @@ def step_sentence(
         if is_brief and cursor.count
         else None
     )
-    if told and told.kind is MilestoneKind.COMMIT and _commits_no_op(cursor.branch[told.number]):
+    if (
+        told and told.kind is MilestoneKind.COMMIT and _commits_no_op(cursor.branch[told.number])
+    ) or (told and cursor.branch[told.number].has(RESTART)):
         phrase = phrase.items[0]
+    elif told and told.kind is MilestoneKind.CATCH_UP:
+        phrase = _with_catch_up(phrase, told, slide_moment(session, cursor))
     label = next((part for part in phrase.walk() if part == ACTION_LABEL), ACTION_LABEL)
     return str(phrase.replaced(label, "We "))
 
@@ -154,6 +162,18 @@ def state_sentence(session: Session, cursor: Cursor) -> str:
     """Describe the cluster at a position, whatever has just happened."""
     moment = slide_moment(session, cursor)
     return str(paragraph(state_caption(moment).phrase, *_waiting_clients(moment)))
+
+
+def _with_catch_up(phrase: Phrase, told: Milestone, moment: Moment) -> Phrase:
+    """Tell the new term and the new entries. The usual sentence can name only the new leader."""
+    record = moment.branch[told.number]
+    changes = {change.kind: change for change in changes_of(record, told.number)}
+    if ChangeKind.COPY not in changes:
+        return phrase
+    kinds = ChangeKind.STEP_DOWN, ChangeKind.TERM, ChangeKind.COPY
+    return paragraph(
+        *(ChangeText(changes[kind], moment).sentence for kind in kinds if kind in changes)
+    )
 
 
 def _commits_no_op(record: Record) -> bool:

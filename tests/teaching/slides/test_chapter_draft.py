@@ -29,6 +29,19 @@ bookmark "A crash"
 crash S1
 run 600ms
 """
+LECTURE = """raft 2
+cluster 5 seed=4 latency=10ms..15ms election_timeout=150ms..300ms heartbeat=50ms disk=0ms machine=seats
+at 600ms bookmark "Chapter 1"
+at 600ms crash S5
+at 600ms request book Ann to S1 from C1 wait
+at 655.587ms bookmark "Chapter 2"
+at 655.587ms restart S5
+at 707.087ms bookmark "Chapter 3"
+at 707.087ms crash leader
+at 1040.538ms bookmark "Chapter 4"
+at 1040.538ms restart S1
+at 1089.046ms
+"""
 WIN = 3
 """The step of the second chapter in which a server wins."""
 
@@ -68,6 +81,13 @@ def run():
     return session
 
 
+@pytest.fixture(scope="module")
+def lecture():
+    session = Session.of_scenario(parse_scenario(LECTURE))
+    draft_of(session).accept()
+    return session
+
+
 @pytest.fixture
 def edited(run):
     draft = draft_of(run)
@@ -83,7 +103,7 @@ def test_reading_the_proposals_leaves_the_talk_as_it_is(run):
 
 
 def test_a_write_is_proposed_as_its_request_commit_and_response(run):
-    kept = [mark.role for mark in draft_of(run).marks[0] if mark and mark.is_kept]
+    kept = [mark.role for mark in draft_of(run).marks[0][1:] if mark and mark.is_kept]
     assert kept == ["action 1", "own commit 1", "own response 1"]
 
 
@@ -101,7 +121,7 @@ def test_only_an_untitled_chapter_gets_a_proposed_title(run):
 
 
 def test_the_talk_follows_the_choices(edited):
-    assert told(edited)[1][2:] == ["A new leader."]
+    assert told(edited)[1][1:] == ["A new leader."]
 
 
 def test_choices_survive_reopening(edited):
@@ -115,7 +135,7 @@ def test_choices_are_not_listed_as_bookmarks(edited):
 def test_choices_survive_a_changed_past_and_reopening(edited):
     write_in_the_past(edited)
     repeat(edited)
-    assert told(reopened(edited))[1][2:] == ["A new leader."]
+    assert told(reopened(edited))[1][1:] == ["A new leader."]
 
 
 def test_a_later_chapter_leaves_the_choices_alone(edited):
@@ -137,9 +157,57 @@ def test_an_empty_caption_restores_the_usual_one(edited):
     assert "won" in told(edited)[1][-1]
 
 
-def test_the_start_of_a_chapter_cannot_be_left_out(run):
+def test_the_only_stop_of_a_chapter_cannot_be_left_out(edited):
+    draft = draft_of(edited)
+    draft.keep(1, 1, is_kept=False)
     with pytest.raises(EditError):
-        draft_of(run).keep(0, 0, is_kept=False)
+        draft.keep(1, WIN, is_kept=False)
+
+
+def test_the_start_of_a_chapter_can_be_left_out(run):
+    draft_of(run).keep(0, 0, is_kept=False)
+    assert told(reopened(run))[0][0] == "Ann asked S1 for a seat."
+
+
+def test_a_start_with_a_caption_is_a_stop(run):
+    draft_of(run).reword(1, 0, "All is well.")
+    assert told(reopened(run))[1][0] == "All is well."
+
+
+def test_a_chapter_with_endless_elections_ends_without_a_leader():
+    run = Session.of_scenario(parse_scenario(DEMO.replace("crash S1", "crash S1\ncrash S2")))
+    draft_of(run).accept()
+    assert told(run)[1][-1] == "The cluster doesn't have a leader."
+
+
+def test_each_chapter_ends_with_its_settled_picture(lecture):
+    chapters = chapters_of(lecture)
+    ends = [result_of(chapter.preparing()).stops[-1].cursor for chapter in chapters]
+    assert ends == [chapter.end for chapter in chapters]
+
+
+def test_a_write_ends_with_its_ticket(lecture):
+    assert told(lecture)[0][-1] == "Ann got a ticket for seat 1."
+
+
+def test_a_restart_is_told_with_its_catch_up_and_without_an_opener(lecture):
+    assert told(lecture)[1] == [
+        "S5 restarted with the term, vote, and log it had saved on disk.",
+        "S5 appended Ann's booking.",
+    ]
+
+
+def test_a_catch_up_tells_the_new_term(lecture):
+    assert told(lecture)[3][-1] == "S1 moved to term 2. S1 appended the no-op."
+
+
+def test_proposed_titles_tell_leaders_from_followers(lecture):
+    assert [chapter.title for chapter in chapters_of(lecture)] == [
+        "A follower crashes",
+        "A follower restarts",
+        "The leader crashes",
+        "The old leader restarts",
+    ]
 
 
 def test_two_chapters_cannot_get_the_same_name(run):

@@ -7,6 +7,7 @@ from raftviz.core.session.settling_goal import NO_LEADER, SETTLED
 from raftviz.core.sim.actions.types import Crash
 from raftviz.files.session_file import SessionFile
 from raftviz.system.generators import result_of
+from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.teaching.slides.editor.chapter_dialog import ChapterStrip
 from tests.ui.teaching.slides.class_window import one_screen, person, press
 
@@ -81,6 +82,23 @@ def test_present_includes_a_caption_that_is_still_being_typed(demo, strip):
     strip.row.card_at(1).sentence.setPlainText("Ann wants a seat.")
     strip.buttons["present"].click()
     assert demo.window.class_plans.show.shown.stops[1].sentence == "Ann wants a seat."
+
+
+@pytest.mark.long
+def test_save_writes_a_caption_that_is_still_being_typed(demo, strip, tmp_path):
+    filed, path = demo.window.context.get(DocumentController).filed, tmp_path / "demo.raft"
+    result_of(filed.writing())
+    filed.save(path)
+    strip.row.card_at(1).sentence.setPlainText("Ann wants a seat.")
+    strip.buttons["save"].click()
+    assert "Ann wants a seat." in path.read_text(encoding="utf-8")
+
+
+@pytest.mark.long
+def test_only_a_generated_caption_is_replaced_by_typing(strip):
+    strip.row.card_at(1).sentence.setPlainText("Ann wants a seat.")
+    strip.row.typed.emit()
+    assert [strip.row.card_at(at).sentence.is_proposal for at in (1, 2)] == [False, True]
 
 
 @pytest.mark.long

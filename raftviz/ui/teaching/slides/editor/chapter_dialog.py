@@ -6,12 +6,14 @@ from functools import partial
 from PySide6.QtCore import QSignalBlocker, Qt
 from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QListWidget
+from shiboken6 import isValid
 
 from raftviz.core.session.undo import EditError
 from raftviz.system.generators import result_of
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.slides.chapter_draft import ChapterStory, TalkDraft
+from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
@@ -35,6 +37,7 @@ class ChapterStrip(Dialog):
         self._context, self._talk, self._edits = context, talk, context.controller.edits
         self._first_edit = self._last_edit = self._edits.undo_stack.index()
         self._number, self._draft = 0, talk.draft(0)
+        self._whole = talk.whole()
         self._shown = {*self._draft.kept}
         """The steps that have had a card since the chapter was selected. One that's left out stays in its place."""
         self.chapters, self.title = QListWidget(), QLineEdit(maxLength=LONGEST_NAME)
@@ -47,13 +50,14 @@ class ChapterStrip(Dialog):
             "leave-out": push_button("", self._toggle_step, tip=tip),
             "undo": push_button("Undo", self._undo),
             "redo": push_button("Redo", self._redo),
-            "save": push_button("Done", self.accept),
+            "done": push_button("Done", self.accept),
+            "save": push_button("Save", self._save, tip="Save the run with its slides (Ctrl+S)."),
             "present": push_button("Present", self._present),
         }
         for name, button in buttons.items():
             button.setObjectName(name)
             button.setAutoDefault(False)
-        leave_out, undo, redo, save, present = buttons.values()
+        leave_out, undo, redo, done, save, present = buttons.values()
         present.setProperty("primary", "true")
         form = QFormLayout()
         form.addRow("Chapters", self.chapters)
@@ -61,7 +65,7 @@ class ChapterStrip(Dialog):
         form.addRow("Notes", self.note)
         above = row_layout(None, (self.picture, 3), (form, 2), spacing=16)
         steps = row_layout(None, leave_out, self.all_steps, None, spacing=16)
-        foot = row_layout(None, undo, redo, (self.message, 1), save, present, spacing=8)
+        foot = row_layout(None, undo, redo, (self.message, 1), done, save, present, spacing=8)
         column_layout(self, (above, 1), steps, self.row, foot, margins=16, spacing=10)
         self._connect()
         self._show_chapter()
@@ -76,6 +80,8 @@ class ChapterStrip(Dialog):
             signal.connect(self._take_typed)
         self.chapters.currentRowChanged.connect(self._select_chapter)
         self.all_steps.clicked.connect(lambda: self._select_chapter(self._number))
+        self.finished.connect(self._context.window.activateWindow)
+        QShortcut(keys.Save, self, self._save)
         QShortcut(keys.Undo, self, self._undo)
         QShortcut(keys.Redo, self, self._redo)
         delete = QShortcut(keys.Delete, self.row, self._toggle_step)
@@ -86,7 +92,9 @@ class ChapterStrip(Dialog):
     def _story(self) -> ChapterStory:
         self._shown |= {*self._draft.kept}
         shown = range(len(self._draft.steps)) if self.all_steps.isChecked() else sorted(self._shown)
-        return ChapterStory((self._draft,), self._number, tuple(shown))
+        return ChapterStory(
+            (self._draft,), self._number, tuple(shown), self._whole, self._talk.marks[self._number]
+        )
 
     def _select_chapter(self, number: int) -> None:
         if self._take_typed() and number >= 0:
@@ -120,7 +128,6 @@ class ChapterStrip(Dialog):
         card, button = self.row.card, self.buttons["leave-out"]
         self.picture.show_picture(card.picture.picture, is_pale=not card.is_kept)
         button.setText("Leave out" if card.is_kept else "Put back")
-        button.setEnabled(self.row.step.index > 0)
 
     def _say(self, fault: str) -> None:
         self.message.setText(fault or _HINT)
@@ -140,6 +147,7 @@ class ChapterStrip(Dialog):
                 fault = as_sentence(str(error))
         self._last_edit = self._edits.undo_stack.index()
         self._context.controller.refresh()
+        self._whole = self._talk.whole()
         self._show_chapter()
         self._say(fault)
         return not fault
@@ -177,6 +185,7 @@ class ChapterStrip(Dialog):
         before = self._talk.versions
         turn()
         result_of(self._talk.reading())
+        self._whole = self._talk.whole()
         pairs = enumerate(zip(before, self._talk.versions, strict=True))
         number = next((at for at, (old, new) in pairs if old != new), self._number)
         if number != self._number:
@@ -194,6 +203,15 @@ class ChapterStrip(Dialog):
         """Close the strip. Without any change, the run doesn't get the proposed stops."""
         self._take_typed()
         super().reject()
+
+    def _save(self) -> None:
+        if self._take_typed() and self._apply(self._talk.accept):
+            self._context.get(DocumentController).save(self._show_saved)
+
+    def _show_saved(self) -> None:
+        if isValid(self):  # Writing a long run takes a while.
+            self.message.setText("Saved.")
+            self.activateWindow()
 
     def _present(self) -> None:
         self.accept()

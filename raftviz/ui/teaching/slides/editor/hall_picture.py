@@ -93,12 +93,14 @@ class HallPicture(QFrame):
         self._reserved_rooms: ReservedRooms | None = None
         self._measured: tuple[tuple[object, ...], ColumnSizes] | None = None
 
-    def drawing(self, slide: PreparedSlide, stop: Stop) -> Generator[None, None, HallView]:
-        """Return what the hall sees at a stop. This moves the slide's session."""
-        session = slide.session
+    def drawing(
+        self, slide: PreparedSlide, stop: Stop, layout: PreparedSlide | None = None
+    ) -> Generator[None, None, HallView]:
+        """Return what the hall sees at a stop, in the room that ``layout`` reserves. This moves the slide's session."""
+        session, layout = slide.session, layout or slide
         session.spoilers.is_slide, session.spoilers.level = True, self._level
-        if self._reserved_rooms is None or self._reserved_rooms.slide is not slide:
-            self._reserved_rooms = ReservedRooms(slide)
+        if self._reserved_rooms is None or self._reserved_rooms.slide is not layout:
+            self._reserved_rooms = ReservedRooms(layout)
         slide.restore(stop)
         # The layout of the slide has no room for the stops that are left out.
         is_kept = any(stop is other for other in slide.stops)

@@ -1,6 +1,6 @@
 """One step in the strip: its small picture, its sentence, and the button *Ask here*."""
 
-from PySide6.QtCore import QEvent, Qt, Signal
+from PySide6.QtCore import QEvent, Qt, QTimer, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QFrame, QPlainTextEdit, QPushButton, QWidget
 
@@ -50,6 +50,8 @@ class SentenceField(QPlainTextEdit):
         super().__init__(tabChangesFocus=True)
         self.setFixedHeight(4 * self.fontMetrics().lineSpacing() + 20)
         self._card, self._known = card, ""
+        self.is_proposal = False
+        """Whether raftviz has written the text, so that typing replaces it."""
 
     def show_text(self, text: str) -> None:
         """Replace the text, unless the teacher is typing."""
@@ -86,6 +88,12 @@ class SentenceField(QPlainTextEdit):
             self.finished.emit()
         else:
             super().keyPressEvent(event)
+
+    @guarded
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        super().focusInEvent(event)
+        if self.is_proposal and event.reason() != Qt.FocusReason.PopupFocusReason:
+            QTimer.singleShot(0, self, self.selectAll)  # The click itself clears the selection.
 
     @guarded
     def focusOutEvent(self, event: QFocusEvent) -> None:
@@ -129,7 +137,7 @@ class StopCard(QFrame):
             self.decisions, self.picture.picture = [], QPixmap()
         if step.name != self.name or stop.sentence:
             self.sentence.show_text(stop.sentence)
-        self.name = step.name
+        self.name, self.sentence.is_proposal = step.name, story.is_proposal(step)
         self.is_outcome = (
             isinstance(draft.question, DecisionQuestion) and draft.asked == step.index - 1
         )

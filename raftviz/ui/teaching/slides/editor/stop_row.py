@@ -145,7 +145,9 @@ class StopRow(QScrollArea):
                 self.card_at(at)
             at = missing[0]
             step = draft.steps[at]
-            view = yield from self._hall.drawing(step.part.prepared, step.stop)
+            view = yield from self._hall.drawing(
+                step.part.prepared, step.stop, draft.layout_of(step)
+            )
             self.cards[at].show_view(view, step.part.decisions(step.index))
             self._drawn.add(at)
             if at == self.current:
