@@ -494,9 +494,10 @@ class Secrecy:
 
         An open question gets only the names, because an index could give away its answer.
         """
-        added: Details = (PAPER_DETAILS | {"commit_index"}) - self.details
-        if self.hides_conclusions or self.hides_reasoning:
-            added -= {"indexes", "commit_index"}
+        wanted: Details = frozenset({"rpc_names"})
+        if not (self.hides_conclusions or self.hides_reasoning):
+            wanted = frozenset({*PAPER_DETAILS, "commit_index"})
+        added = wanted - self.details
         return attrs.evolve(self, details=self.details | added, paper_words=added)
 
     @property

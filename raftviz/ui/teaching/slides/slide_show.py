@@ -213,7 +213,7 @@ class SlideShow(QObject):
     @property
     def shows_cluster(self) -> bool:
         """Whether the class sees a cluster, and not only a text, a picture or sliders."""
-        if self.is_only_title or self.is_at_end:
+        if not self.slides or self.is_only_title or self.is_at_end:
             return False
         slide = self.visible_slide
         return slide is None or slide.shows_cluster or slide.session is not self._controller.session
