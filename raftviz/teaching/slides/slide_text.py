@@ -8,7 +8,7 @@ the column, all stops have it, so that the picture keeps its place. Beside small
 
 import re
 from collections.abc import Iterator
-from itertools import takewhile
+from itertools import groupby, takewhile
 
 import attrs
 
@@ -166,6 +166,8 @@ class SlideFrame:
     is_wide: bool
     is_short: bool
     """Whether all texts fit into a narrow column."""
+    full_width_stops: frozenset[str]
+    """The names of the stops that leave no room for the column."""
 
 
 def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
@@ -185,7 +187,23 @@ def slide_frame(slide: PreparedSlide, number: int) -> SlideFrame:
     measured = placed if has_band else texts
     is_wide = any(_is_wide(slide, text) for text in measured if not text.hides_picture)
     is_short = all(_is_short(slide, text) for text in placed)
-    return SlideFrame(placed, has_column, has_band, is_wide, is_short)
+    full_width_stops = _full_width_stops(slide, stops, texts) if has_band else frozenset()
+    return SlideFrame(placed, has_column, has_band, is_wide, is_short, full_width_stops)
+
+
+def _full_width_stops(
+    slide: PreparedSlide, stops: list[Stop], texts: list[SlideText]
+) -> frozenset[str]:
+    """Return the stops whose picture is replaced before it needs a column.
+
+    An empty column only keeps a picture still, and a diagram and the cards replace each other anyway.
+    """
+    if (diagram_at := slide.diagram_at) is None:
+        return frozenset()
+    needs = {stop.name for stop, text in zip(stops, texts, strict=True) if _needs_column(text)}
+    pictures = groupby(stops, lambda stop: diagram_at(stop) is None)
+    names = ([stop.name for stop in same] for _, same in pictures)
+    return frozenset(name for same in names if needs.isdisjoint(same) for name in same)
 
 
 def step_number(slide: PreparedSlide, stop: Stop | None) -> int:
@@ -201,7 +219,8 @@ def slide_text(
     """Return the text of the stop at which the slide rests, or to which it plays. Elsewhere, ``stop`` is None."""
     text, frame = _own_text(slide, stop), frame or slide_frame(slide, step_number(slide, stop))
     is_comparison = slide.session.compared is not None  # Two pictures leave no room for a column.
-    if _needs_column(text) or (frame.has_column and not is_comparison):
+    is_full_width = is_comparison or (stop is not None and stop.name in frame.full_width_stops)
+    if _needs_column(text) or (frame.has_column and not is_full_width):
         text = _with_column(text, stop, has_band=frame.has_band)
         return attrs.evolve(text, is_wide=frame.is_wide, frame=frame)
     return text

@@ -11,6 +11,7 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.clients import with_own_client
 from raftviz.core.sim.history import Moment
+from raftviz.raft.server import Leader
 from raftviz.tools.search.verdict.exploration import Moves
 from raftviz.tools.search.verdict.harm_search import harm_from
 from raftviz.tools.search.verdict.model import Safety, Verdict
@@ -56,6 +57,12 @@ def continued_verdict(
 
 
 def _ways_to_harm(start: TrialRun) -> Generator[None, None, Iterable[Moves]]:
+    # The search begins by restarting all servers, which would needlessly change the question's story.
+    running = [host for host in start.world.hosts.values() if host.is_up]
+    for leader in (host.id for host in running if isinstance(host.server.role, Leader)):
+        followers = tuple(host.id for host in running if host.id != leader)
+        if followers and (run := start.after([acts.Copy(leader, followers)])).harm:
+            return (run.moves,)
     search = harm_from(start)
     try:
         for _ in range(_MOST_SLICES):

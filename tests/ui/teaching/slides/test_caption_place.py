@@ -67,3 +67,9 @@ def test_the_replay_of_a_wrong_vote_leaves_the_caption_in_place(person: Person, 
         assert caption_place(person) == place
         next_stop(person)
     assert caption_place(person) == place
+
+
+def test_only_the_picture_with_the_poll_leaves_room_for_its_column():
+    slide = prepared(slides_of("third-class")[1])
+    names = [stop.name for stop in slide.stops if slide_text(slide, stop).has_column]
+    assert names == ["repetition", "one seat"]

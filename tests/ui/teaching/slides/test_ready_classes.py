@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
+from raftviz.raft.messages import ClientResponse
 from raftviz.teaching.lessons.library.catalog import classes_folder, plans_in, shipped_folder
 from raftviz.teaching.slides.class_plan import ENDING, read_plan
 from raftviz.teaching.slides.slide_pictures import picture_files
@@ -17,6 +18,7 @@ from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.slides.what_if.another_rule import show_change
 from tests.teaching.slides.prepared_slides import prepared
 from tests.teaching.slides.ready_classes import CLASSES, SHORT_TALK, slides_of
+from tests.ui.teaching.slides.class_votes import finish_search
 from tests.ui.teaching.slides.class_window import begin, one_screen, person
 from tests.ui.teaching.slides.slide_editing import choose
 from tests.ui.teaching.slides.what_if_bar import present_slide, take
@@ -112,3 +114,17 @@ def test_added_slides_of_the_third_class_open_again_with_their_stops(person: Per
     _, *added, _ = read_plan(person.window.class_plans.path.read_bytes()).slides
     assert [slide.text for slide in added] == [slide.text for slide in live]
     assert all(stop.sentence for slide in added for stop in prepared(slide).stops)
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("one_screen")
+def test_without_sessions_bob_gets_seat_2_while_the_old_leader_stays_crashed(person: Person):
+    show = present_slide(person, "Bob retries with a new leader", -1)
+    show.wrong_answer.begin_requested(show.shown)
+    finish_search(show)
+    end = show.wrong_answer.player.story.run.moment
+    results = [
+        flight.message for record in end.branch.records(0, end.count) for flight in record.flights
+    ]
+    assert [it.result for it in results if isinstance(it, ClientResponse)][-1] == "seat 2"
+    assert not end.state.hosts[1].is_up
