@@ -3,7 +3,6 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QLabel
 
 from raftviz.core.changes.change import SAVES
 from raftviz.teaching.lessons.running.step_progress import Poll
@@ -249,15 +248,24 @@ def test_the_wrong_rule_is_no_caption_of_rafts_run(person: Person, tmp_path: Pat
     finish_search(show)
     resize(person, 1280, 720)
     endings = show.wrong_answer.player.endings
-    (premise,) = (it for it in endings.findChildren(QLabel) if "Suppose " in it.text())
     for height in range(900, 200, -20):
         endings.view.setFixedHeight(height)
         if endings.view.omitted_side == 1:
             break
-    shown = [(premise.isVisible(), "What if" in person.window.headline.text())]
+    shown = [
+        (
+            "Suppose " in str(person.window.controller.given_caption),
+            "What if" in person.window.headline.text(),
+        )
+    ]
     for key in ("present-next", "present-back"):
         press(person, key)
-        shown.append((premise.isVisible(), "What if" in person.window.headline.text()))
+        shown.append(
+            (
+                "Suppose " in str(person.window.controller.given_caption),
+                "What if" in person.window.headline.text(),
+            )
+        )
     assert shown == [(True, True), (False, False), (True, True)]
 
 
