@@ -161,7 +161,8 @@ class TestContents:
 
     def test_the_page_that_the_readme_names_has_the_current_script(self):
         page = asset_path("lost-entry.html")
-        features = "motion", "passages", "picture_stage", "wrong_decision", "case", "fix"
+        features = "scrolling", "motion", "passages", "picture_answers", "picture_stage"
+        features += "wrong_decision", "case", "fix"
         parts = (WEB_FILES / f"{name}.js" for name in ("common", *features, "page"))
         script = "".join(part.read_text(encoding="utf-8") for part in parts)
         assert script in page.read_text(encoding="utf-8")

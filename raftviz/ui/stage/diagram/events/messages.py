@@ -34,7 +34,7 @@ ELECTING = (
 DELAYED, DUPLICATE, WAITED_FOR_DISK = "delayed", "duplicate", "waited for the disk"
 SENT_BEFORE = "sent earlier"
 NOT_SENT, NEVER_SENT, WAITS_FOR_DISK = "not sent", "never sent", "waiting for the disk"
-COPY, STILL_LEADER, STORED, SAVING = "copy", "heartbeat: leader?", "stored", "still saving"
+COPY, STILL_LEADER, STORED, SAVING = "copy", "leader?", "stored", "still saving"
 
 
 def ended_flight(record: Record) -> Flight | None:
