@@ -113,11 +113,14 @@ def hides_figure(moment: Moment) -> bool:
 def box_at(moment: Moment, caption: Caption, name: str = RUNNING, selected: int = 0) -> ShownBox:
     """Return the box with this name, or else the one whose line decided the step that the caption tells.
 
-    If that step has no line to mark, the sender of the newest message in flight provides the lines.
+    If that step has no line to mark, the lines are those that sent a client's response, or else the newest
+    message in flight.
     """
     moment = attrs.evolve(moment, secrecy=moment.secrecy.for_figure_box)
     told = moment.count - 1 if caption.event is None else caption.event
     box = _marked_box(moment, step_trace(moment, told, caption.wave, selected), name)
+    if not box.lines and told >= 0 and (record := moment.branch[told]).part < 0 <= record.cause:
+        box = _marked_box(moment, step_trace(moment, record.cause, None, selected), name)
     senders = [it.source for it in moment.state.flights.values() if it.source in moment.state.hosts]
     if box.lines or not senders:
         return box

@@ -50,6 +50,12 @@ def test_a_message_in_flight_marks_the_line_that_sent_it():
     assert "request-votes" in boxes_of(slide_with("at: 4ms\nfigure: yes", run))[-1].lines
 
 
+def test_a_clients_result_marks_the_commit_that_caused_it():
+    actions = "timeout S1\nuntil messages == 0\nrequest x=1 to S1\nuntil answered == 1"
+    run = f"```{{session}}\nraft 2\ncluster 3 seed=1 latency=10ms no_op=off\n{actions}\n```"
+    assert "commit" in boxes_of(slide_with("until: answered == 1\nfigure: yes", run))[-1].lines
+
+
 def test_the_parts_of_one_step_have_letters():
     assert [*map(step_number, BOXES["request_vote"][-1].rules)] == ["1", "2a", "2b", "2c"]
 
