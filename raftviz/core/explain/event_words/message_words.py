@@ -403,3 +403,8 @@ def _result_text(moment: Moment, command: str, result: str) -> str:
 
 def _short(text: str) -> str:
     return elided(for_display(text), _LONGEST)
+
+
+def index_span(first: int, last: int) -> str:
+    """Return the indexes of entries, such as “#3” or “#3–5”."""
+    return f"#{first}" if first == last else f"#{first}–{last}"

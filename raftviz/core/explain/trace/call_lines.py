@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator
 import attrs
 
 from raftviz.core.explain.event_words.entry_words import quoted_command
+from raftviz.core.explain.event_words.message_words import index_span
 from raftviz.core.explain.rule_checks.decision_replay import RuleCall
 from raftviz.core.explain.rule_checks.rule_phrases import RulePhrases
 from raftviz.core.explain.trace.line import Mark, TraceLine
@@ -22,7 +23,6 @@ from raftviz.core.explain.trace.values import (
     VOTE,
     VOTES,
     last_entry,
-    span,
 )
 from raftviz.core.sim.quorum_counts import Counted
 from raftviz.raft.inputs import Received, TimerFired
@@ -156,7 +156,7 @@ class CallLines:
     def log_with_new_leader(self, result: Log, server: Server, leader: int) -> Lines:
         self._log = result
         if result.last_index < server.log.last_index:
-            deed = f"deletes {span(result.last_index + 1, server.log.last_index)}"
+            deed = f"deletes {index_span(result.last_index + 1, server.log.last_index)}"
             yield TraceLine("log", deed=deed, sets={LOG: last_entry(result)})
 
     def entries_match(self, result: bool, log: Log, index: int, term: int) -> Lines:
@@ -183,16 +183,16 @@ class CallLines:
             check = (
                 f"entry {first}'s term {old} ≠ the new entry's term {new}" if is_conflict else ""
             )
-            deed = f"deletes {span(first, log.last_index)}"
+            deed = f"deletes {index_span(first, log.last_index)}"
             yield TraceLine("replace-entries", check, deed=deed)
         else:
             yield TraceLine("replace-entries", "nothing to delete", Mark.IDLE)
         sets = {} if result is log else {LOG: last_entry(result)}
         if first <= result.last_index:
-            deed = f"appends {span(first, result.last_index)}"
+            deed = f"appends {index_span(first, result.last_index)}"
             yield TraceLine("store-entries", deed=deed, sets=sets)
         else:
-            check = f"already has {span(entries[0].index, entries[-1].index)}"
+            check = f"already has {index_span(entries[0].index, entries[-1].index)}"
             yield TraceLine("store-entries", check, Mark.IDLE, sets=sets)
 
     def commit_index_from(

@@ -10,6 +10,7 @@ from functools import cached_property
 import attrs
 
 from raftviz.core.explain.event_words.introduced_ideas import shown_phrase
+from raftviz.core.explain.event_words.message_words import index_span
 from raftviz.core.explain.rule_checks.decision_replay import (
     DecisionReplay,
     RuleCall,
@@ -318,7 +319,7 @@ class _EventLines:
             applying.check = (
                 f"commitIndex {self.after.server.commit_index} > lastApplied {first - 1}"
             )
-            applying.deed = f"applies {values.span(first, last)}"
+            applying.deed = f"applies {index_span(first, last)}"
 
     def _setter(self, key: Variable) -> TraceLine:
         name, server = key

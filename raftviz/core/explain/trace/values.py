@@ -8,6 +8,7 @@ from raftviz.core.explain.event_words.event_text import (
     message_fields,
     paper_spelling,
 )
+from raftviz.core.explain.event_words.message_words import index_span
 from raftviz.core.explain.trace.line import TracedField, Variable, Variables
 from raftviz.core.reference.rulebook.differences import EXTRA_FIELDS
 from raftviz.core.sim.host import Host
@@ -37,11 +38,6 @@ _OF_FIGURE = (
     messages.RequestVoteRequest,
     messages.RequestVoteResponse,
 )
-
-
-def span(first: int, last: int) -> str:
-    """Return the indexes of entries, such as “#3” or “#3–5”."""
-    return f"#{first}" if first == last else f"#{first}–{last}"
 
 
 def last_entry(log: Log) -> str:
@@ -102,7 +98,7 @@ def _text(name: str, value: object, naming: Naming) -> str:
         case bool():
             return "true" if value else "false"
         case tuple():
-            return span(value[0].index, value[-1].index) if value else "none"
+            return index_span(value[0].index, value[-1].index) if value else "none"
         case Command():
             return command_words(value.text)
     return for_display(message_field_text(name, value, naming))

@@ -11,10 +11,10 @@ from msgspec.structs import replace
 from raftviz.core.explain.event_words.message_words import (
     DECIDING_FIELDS,
     MessageWords,
+    index_span,
     stage_words,
 )
 from raftviz.core.explain.events.subject import SentenceSubject
-from raftviz.core.explain.trace.values import span
 from raftviz.core.sim.events import Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host
@@ -157,7 +157,7 @@ def _named(words: MessageWords, flight: Flight, state: StageState) -> MessageWor
     second_word = next((at for at in range(1, len(name)) if name[at].isupper()), None)
     label = f"{name[:second_word]}\n{name[second_word:]}" if second_word else name
     if words.entries:
-        label += f" {span(words.entries[0].index, words.entries[-1].index)}"
+        label += f" {index_span(words.entries[0].index, words.entries[-1].index)}"
     return replace(words, label=label, long_label="", entries=(), is_routine=False, is_named=True)
 
 
