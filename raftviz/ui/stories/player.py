@@ -342,7 +342,7 @@ class StoryPlayer(QObject):
             return
         caption = self._remark[1] if self._remark else ""
         if self.endings and controller.session.spoilers.is_slide:
-            default = _RAFTS_RUN if self.shows_only_raft else _NO_WORDS
+            default = _RAFTS_RUN if self.shows_only_raft else ""
             caption = caption or self.endings.caption or default
         if (caption := caption or stops.given_caption or _NO_WORDS) != controller.given_caption:
             controller.show_given_caption(caption)

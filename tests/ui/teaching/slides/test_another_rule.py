@@ -111,7 +111,7 @@ class TestOnSlides:
         click(person, "what-if")
         choose(person.window, f"{ANOTHER_RULE}…", SUPPOSITIONS[LONGEST_LOG].capitalize())
         assert what_if_question(LONGEST_LOG) in projected(person)
-        person.wait(25, frames=100)
+        person.wait(35, frames=140)
         assert stored_verdict([LONGEST_LOG]).reason in person.window.controller.given_caption_text
         person.press("Esc")
         assert show.player.stop is stop

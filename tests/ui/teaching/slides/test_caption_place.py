@@ -47,6 +47,7 @@ def test_cards_diagrams_polls_and_figure_2_leave_the_caption_in_place(person: Pe
     assert caption_place(person) == place
 
 
+@pytest.mark.usefixtures("discards_window")
 @pytest.mark.parametrize("has_buttons", [True, False])
 def test_the_fields_of_a_message_leave_the_caption_in_place(person: Person, has_buttons):
     show = present_slide(person, "How many copies are enough?")
