@@ -23,9 +23,9 @@ from raftviz.tools.futures.variation import TIMEOUT, Variation, present_settings
 THIS_CLUSTER = "this cluster"
 
 NOT_HEALTHY = (
-    "This value needs a new cluster, which can't repeat the earlier faults and changes of this one."
+    "This value needs a new cluster, so your earlier faults and changes can't be replayed."
 )
-TOO_SHORT = "The watched time is too short for this election timeout."
+TOO_SHORT = "The runs are too short for this election timeout."
 NO_ENTRY = "This value needs a new cluster, which doesn't have the entry you're following."
 
 TimedActions = tuple[tuple[int, acts.Action], ...]

@@ -85,7 +85,7 @@ WRITE_COLUMNS = (
     ),
     OutcomeColumn(
         "Unknown",
-        "The writes that got no answer in time, so they may have happened.",
+        "The writes that timed out. They may still have happened.",
         lambda row: _percent(row.unknown),
     ),
     OutcomeColumn(

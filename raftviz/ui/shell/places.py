@@ -194,7 +194,7 @@ class Places(QWidget):
         self._play_bar.setVisible(self._has_play_bar and not is_left_out)
 
     def put_below_all(self, widget: QWidget) -> None:
-        """Give a widget the whole width below the stage and the side column."""
+        """Give a widget the whole width below the stage and the sidebar."""
         self._layout.insertWidget(1, widget)
 
     def reserve_below_stage(self, height: int) -> None:

@@ -28,7 +28,6 @@ _AWAITED_SLICES = 8
 _YOURS, _RAFTS = 0, 1
 """The indexes of the two endings."""
 
-_RAFTS_RUN = "Here's the same story with Raft's rule."
 _NO_WORDS = " "
 """The caption of a stop without a sentence. An empty caption would tell the last event."""
 
@@ -342,7 +341,7 @@ class StoryPlayer(QObject):
             return
         caption = self._remark[1] if self._remark else ""
         if self.endings and controller.session.spoilers.is_slide:
-            default = _RAFTS_RUN if self.shows_only_raft else ""
+            default = _NO_WORDS if self.shows_only_raft else ""
             caption = caption or self.endings.caption or default
         if (caption := caption or stops.given_caption or _NO_WORDS) != controller.given_caption:
             controller.show_given_caption(caption)

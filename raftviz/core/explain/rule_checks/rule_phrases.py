@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Mapping
 import attrs
 import msgspec
 
+from raftviz.core.explain.event_words.message_words import index_span
 from raftviz.core.sim.quorum_counts import Counted, count_quorum
 from raftviz.raft.addresses import Naming
 from raftviz.raft.cluster import Cluster
@@ -59,10 +60,6 @@ def _sign(left: int, other: int) -> str:
 
 def _at_least(left: int, other: int) -> str:
     return f"{left} {'<' if left < other else '≥'} {other}"
-
-
-def _entries(first: int, last: int) -> str:
-    return f"#{first}" if first == last else f"#{first}–{last}"
 
 
 def _up_to(index: int) -> str:
@@ -229,7 +226,7 @@ class RulePhrases:
 
     def log_with_new_leader(self, result: Log, server: Server, leader: int) -> StepPhrase | None:
         first, last = result.last_index + 1, server.log.last_index
-        return StepPhrase(f"deletes {_entries(first, last)}") if first <= last else None
+        return StepPhrase(f"deletes {index_span(first, last)}") if first <= last else None
 
     def next_index_at_start(self, result: int, log: Log) -> StepPhrase:
         return _detail(f"nextIndex starts at {result}")
@@ -246,7 +243,7 @@ class RulePhrases:
         return StepPhrase(f"contacts {whom}") if others else None
 
     def last_to_send(self, result: int, first: int, last: int) -> StepPhrase | None:
-        return StepPhrase(f"sends only {_entries(first, result)}") if result < last else None
+        return StepPhrase(f"sends only {index_span(first, result)}") if result < last else None
 
     def entry_term(self, result: int, current: int, command: Command) -> StepPhrase:
         return StepPhrase(f"the new entry gets term {result}")
@@ -298,13 +295,13 @@ class RulePhrases:
     def merge_entries(self, result: Log, log: Log, entries: tuple[Entry, ...]) -> StepPhrase:
         first = log.last_common_index(result) + 1
         changes = [
-            f"{verb} {_entries(first, other_log.last_index)}"
+            f"{verb} {index_span(first, other_log.last_index)}"
             for verb, other_log in (("deletes", log), ("appends", result))
             if first <= other_log.last_index
         ]
         if len(changes) > 1 and (old := log.term_at(first)) != (new := result.term_at(first)):
             return StepPhrase(f"its #{first} has term {old}, not {new}", effect=", ".join(changes))
-        known = f"already has {_entries(entries[0].index, entries[-1].index)}"
+        known = f"already has {index_span(entries[0].index, entries[-1].index)}"
         return StepPhrase(", ".join(changes) or known)
 
     def commit_index_from(

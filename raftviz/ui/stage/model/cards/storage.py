@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from raftviz.core.explain.event_words.message_words import message_words
+from raftviz.core.explain.event_words.message_words import index_span, message_words
 from raftviz.core.sim.history import Moment
 from raftviz.core.sim.host import CRASHED, Host, Write
 from raftviz.core.sim.links.network import Flight
@@ -130,7 +130,7 @@ def _waiting_messages(moment: Moment, host: Host) -> Iterator[WaitingMessage]:
         words = message_words(moment, Flight(0, host.id, target, message, -1, 0, NEVER))
         shape, label = shape_of(message), words.label if words else "heartbeat"
         if entries := entries_of(message):
-            label = _range(entries[0].index, entries[-1].index)
+            label = index_span(entries[0].index, entries[-1].index)
         elif isinstance(message, AppendEntriesResponse) and message.success:
             label = f"✓ #{message.match_index}" if message.match_index else "✓"
         elif shape in REFUSALS or shape in ("granted", "pre_granted"):
@@ -147,8 +147,4 @@ def _snapshot(log: Log) -> str:
 
 
 def _entries(first: int, log: Log) -> str:
-    return _range(first, log.last_index) if first <= log.last_index else ""
-
-
-def _range(first: int, last: int) -> str:
-    return f"#{first}" if first == last else f"#{first}–{last}"
+    return index_span(first, log.last_index) if first <= log.last_index else ""
