@@ -290,6 +290,28 @@ def demo(user):
         user.measure(f"Keep later actions and bookmarks, {nth}", offer.button.click, offer.isHidden)
 
 
+def comparison(user):
+    from raftviz.core.session.session import Session
+    from raftviz.core.sim.actions.types import Crash
+    from raftviz.core.sim.settings import Settings
+    from raftviz.core.sim.units import ms
+
+    controller = user.window.controller
+    session = Session.of_settings(Settings(requests_us=ms(75)))
+    session.advance_to(ms(8_000))
+    controller.open(session)
+    controller.seek(ms(1_000))
+    controller.actions.dispatch(Crash(2))
+    controller.travel(lambda: session.advance_to(ms(8_000)))
+    user.wait(2)
+    user.measure("compare two busy branches", lambda: user.command("compare"), pause=2)
+    for name, at_ms in (("a step back", 7_950), ("far back", 2_000), ("far ahead", 6_000)):
+        user.measure(f"slider in a comparison, {name}", lambda: controller.seek(ms(at_ms)))
+    user.command("diagram")
+    user.wait(2)
+    user.measure("slider in a comparison, with Diagram", lambda: controller.seek(ms(7_000)))
+
+
 def panels(user):
     user.measure("Open in full view", user.window.home.page.cluster.tools.click, pause=1.5)
     for name, id_, other in (
@@ -305,6 +327,7 @@ def panels(user):
 JOURNEYS = {
     "lesson": lesson, "mistake": mistake, "pages": pages, "search": search,
     "setting": from_home("Try a setting", "try-a-setting"), "rule": from_home("Change a rule", "variants"),
+    "comparison": comparison,
     "slides": slides, "demo": demo, "panels": panels, "course": course,
 }  # fmt: skip
 
