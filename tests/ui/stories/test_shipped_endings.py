@@ -9,6 +9,9 @@ from raftviz.core.sim.secrecy.rules import NO_SECRETS
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.logs.grid import LogsRoom
 from raftviz.ui.stage.logs.layout import grid_for
+from raftviz.ui.stage.logs.pieces import CapsuleLook
+from raftviz.ui.stage.logs.rooms import lesson_room
+from raftviz.ui.stage.logs.scene import logs_pieces
 from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.course import shipped_lessons
 from tests.random_runs import runs
@@ -104,10 +107,18 @@ def test_two_leaders_play_on_until_both_have_sold_a_seat(endings, name):
 
 @pytest.mark.long
 @pytest.mark.parametrize("width", [300, 420])
-def test_two_tickets_for_one_seat_have_wide_columns_in_a_narrow_ending(endings, width):
+def test_both_tickets_for_one_seat_have_room_for_their_names_in_a_narrow_ending(endings, width):
     table = endings[DOUBLE_SALES[1]][0].table
-    shape = grid_for(table, LogsRoom(width, 500, prefers_entries=True, has_narrow_ends=True)).shape
-    assert min(shape.column_of(it.entry.index).w for it in table.harm.receipts) >= 4 * shape.small
+    grid = grid_for(table, lesson_room(LogsRoom(width, 500)))
+    torn = [
+        piece
+        for piece in logs_pieces(table, grid)
+        if isinstance(piece.look, CapsuleLook) and piece.look.kind == "harm"
+    ]
+    assert [piece.look.lines for piece in torn] == [
+        (f"2 {receipt.passenger}",) for receipt in table.harm.receipts
+    ]
+    assert min(piece.box.w for piece in torn) >= 4 * grid.shape.small
 
 
 @pytest.mark.slow

@@ -28,8 +28,8 @@ def test_a_case_has_no_list_of_all_accusations(case):
 
 def test_only_the_last_position_shows_the_harm(case):
     *earlier, last = (move["stage"]["words"] for move in case["moves"])
-    assert "executed" in last
-    assert not any("executed" in words for words in earlier)
+    assert "applied" in last
+    assert not any("applied" in words for words in earlier)
 
 
 def test_no_position_has_a_sentence_about_its_decisions(case):
