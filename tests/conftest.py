@@ -89,6 +89,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Choose the quick or the slow tests. A path, -k, -m and a campaign choose from all tests."""
     option = config.option
+    if option.help:  # pytest stops parsing at --help, so other options may be missing
+        return
     if option.slow:
         option.markexpr = f"slow and ({option.markexpr})" if option.markexpr else "slow"
     elif not (option.file_or_dir or option.keyword or option.markexpr or option.hypothesis_profile):

@@ -1,5 +1,7 @@
 """Which tests a command selects."""
 
+import subprocess
+import sys
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -21,9 +23,16 @@ from tests.conftest import pytest_configure
 )
 def test_only_a_command_without_a_selection_omits_slow_tests(given: dict, marks: str) -> None:
     usual = dict.fromkeys(("slow", "markexpr", "file_or_dir", "keyword", "hypothesis_profile"), "")
-    config = SimpleNamespace(option=SimpleNamespace(**usual | given))
+    config = SimpleNamespace(option=SimpleNamespace(help=False, **usual | given))
     pytest_configure(config)
     assert config.option.markexpr == marks
+
+
+@pytest.mark.long
+def test_the_help_names_the_option_for_slow_tests(clone: Path) -> None:
+    command = [sys.executable, "-m", "pytest", "--help"]
+    done = subprocess.run(command, cwd=clone, capture_output=True, check=True)
+    assert b"--slow" in done.stdout
 
 
 @pytest.mark.long
