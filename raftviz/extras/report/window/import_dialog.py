@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QFileDialog, QPlainTextEdit, QSplitter, QWidget
 
 from raftviz.extras.report.log_choice import known_programs
-from raftviz.extras.report.patterns.log_facts import FACTS, IDENTITY, role_in
+from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS, IDENTITY, role_in
 from raftviz.extras.report.patterns.log_pattern import (
     LogPattern,
     SlowPatternError,
@@ -82,6 +82,11 @@ _HELP = (
     "a line.</p>"
 )
 
+_EVENT_HELP = "<p>Here's what each <b>event</b> means:</p>" + "".join(
+    f'<p style="margin: 3px 0"><b>{event}</b>: {escape(meaning)}</p>'
+    for event, meaning in EVENTS.items()
+)
+
 
 class ImportDialog(Dialog):
     """Shows the lines of a log, with a color for each part that the pattern recognizes."""
@@ -142,7 +147,7 @@ class ImportDialog(Dialog):
         self.fault = text_label(tone="broken")
         self.fault.hide()
         help_page = PageBrowser("Group names")
-        help_page.setHtml(_HELP + "".join(map(self._help_row, FACTS)))
+        help_page.setHtml(_HELP + "".join(map(self._help_row, FACTS)) + _EVENT_HELP)
         self.add = push_button(
             "Add line to pattern",
             self.add_line,

@@ -3,10 +3,11 @@
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QTextBrowser
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.extras.report.window.controller import LogController
 from raftviz.extras.report.window.import_dialog import ImportDialog
 from tests.extras.report.sample_logs import write_etcd_logs
@@ -52,6 +53,12 @@ def colored(dialog: ImportDialog) -> set[str]:
                 found.add(block.text()[span.start : span.start + span.length])
         block = block.next()
     return found
+
+
+@pytest.mark.slow
+def test_each_group_and_event_is_explained(dialog: ImportDialog) -> None:
+    text = dialog.findChild(QTextBrowser).toPlainText()
+    assert [meaning for meaning in (*FACTS.values(), *EVENTS.values()) if meaning not in text] == []
 
 
 @pytest.mark.slow
