@@ -15,7 +15,6 @@ from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.reference.rulebook import CHAPTERS
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.core.sim.server_fields import SERVER_FIELDS
-from raftviz.extras.report.patterns.log_facts import EVENTS, FACTS
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.teaching.lessons.model.cases import CASE_RULES
 from raftviz.teaching.lessons.model.need_words import NEED_WORDS
@@ -81,14 +80,6 @@ def table(name: str) -> str:
             "Properties in Figure 3": (
                 "property, meaning",
                 [(code(row[0]), row[1]) for row in LANGUAGE["Properties"][: len(FIGURE_3)]],
-            ),
-            "Events in patterns": (
-                "event, meaning",
-                [(code(event), prose(text)) for event, text in EVENTS.items()],
-            ),
-            "Groups in patterns": (
-                "group, meaning",
-                [(code(fact), prose(text)) for fact, text in FACTS.items()],
             ),
             "Further fields of a server": (
                 "field, meaning",

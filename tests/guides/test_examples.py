@@ -4,7 +4,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 import zipfile
@@ -80,11 +79,7 @@ class Terminal:
             self.start(words)
             return
         if "--dir" in words:
-            folder = words[words.index("--dir") + 1]
-            if words[0] == "replace":  # only possible if the server has lost its data
-                self.stop()
-                shutil.rmtree(Path(folder, words[1]))
-            self.use(folder)
+            self.use(words[words.index("--dir") + 1])
         result = CliRunner().invoke(commands.main, words)
         # 1 means that the command found a mistake, such as a rule that is not written yet.
         assert result.exit_code in (0, 1), result.output
