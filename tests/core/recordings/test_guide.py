@@ -73,8 +73,10 @@ def test_the_guide_describes_each_field_of_an_explanation(guide: str) -> None:
     assert code_words(" ".join(fields)) == reasons.KEYS
 
 
-def test_the_guide_describes_each_field_of_a_state(guide: str) -> None:
+def test_the_guides_describe_each_field_of_a_state(guide: str, clone: Path) -> None:
+    formats = (clone / "docs" / "development" / "file-formats.md").read_text(encoding="utf-8")
     fields = code_words(section(guide, "State of a server"))
+    fields |= code_words(section(formats, "The simulator's fields in a recording"))
     assert fields >= KEYS
     assert others.CLIENT.keys() | others.OPERATION | others.NETWORK.keys() <= fields
     assert reading._BRANCH - {"kind"} <= code_words(section(guide, "Branches"))
