@@ -1,20 +1,26 @@
 """Tables in the guides that repeat the code: settings, conditions, limits and others.
 
-In a guide, each of these tables follows a hidden line such as ``[//]: # (table: Actions)``. Where the app
-explains the names itself, the guide only lists them, after a line such as ``[//]: # (list: Panels)``.
+In a guide, each of these tables follows a hidden line such as ``[//]: # (table: Actions)``. Where the app or
+``raftviz actions`` explains the names, the guide only lists them, after a line such as ``[//]: # (list: Panels)``.
 After changing the code, run ``python -m tests.guides.tables`` to update both kinds, and the guide to Figure 2.
 """
 
 import re
 from collections.abc import Iterable
+from itertools import groupby
 from pathlib import Path
 
 from raftviz.cli.scenario_language import LANGUAGE
-from raftviz.core.properties.properties import FIGURE_3
 from raftviz.core.reference.panel_titles import PanelId, panel_title
-from raftviz.core.reference.rulebook import CHAPTERS
+from raftviz.core.reference.rulebook import CHAPTERS, Chapter, FigureBox
+from raftviz.core.scenario.action_grammar import usage_of
+from raftviz.core.scenario.cluster_grammar import SETTINGS
+from raftviz.core.scenario.condition_fields import ATTRIBUTES
+from raftviz.core.scenario.statement_grammar import STATEMENTS
 from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.sim.actions.types import ACTIONS
 from raftviz.core.sim.server_fields import SERVER_FIELDS
+from raftviz.core.sim.settings import CORRECTIONS
 from raftviz.files.scenario_files import shipped_scenarios
 from raftviz.teaching.lessons.model.cases import CASE_RULES
 from raftviz.teaching.lessons.model.need_words import NEED_WORDS
@@ -32,17 +38,39 @@ LIST = re.compile(r"^(\[//\]: # \(list: (.+)\)\n)\n*(?:> .*\n)*\n*", re.MULTILIN
 LISTS = {
     "Panels": [keyword(panel_title(panel)) for panel in PanelId],
     "Scenarios": shipped_scenarios(),
-    "Other properties": [row[0] for row in LANGUAGE["Properties"][len(FIGURE_3) :]],
+    "Properties": [row[0] for row in LANGUAGE["Properties"]],
+    "Lines of saved runs": [STATEMENTS[word].usage for word in ("look", "trace", "end")],
+    "Corrections": [setting.key for setting in SETTINGS if setting.field in CORRECTIONS],
+    "Server fields in conditions": [*ATTRIBUTES],
 }
 
+ONLY_LISTED = {
+    *LISTS["Lines of saved runs"],
+    *(setting.example for setting in SETTINGS if setting.field in CORRECTIONS),
+}
+"""The rows of ``raftviz actions`` that a list replaces in the guide."""
+
+ACTION_TOPICS = {
+    "clients": "clients and [loads](#a-load)",
+    "servers": "servers",
+    "disks": "disks",
+    "network": "the network",
+    "sites": "[sites](#sites)",
+    "messages": "messages in flight",
+    "decisions": "[decisions](#deciding-for-a-server)",
+    "cluster": "[members](#changing-the-members) and options",
+    "settings": "[timing](#settings-for-one-server)",
+    "variants": "bugs",
+    "chance": "random numbers",
+    "moves": "[whiteboard moves](whiteboard.md#make-moves)",
+}
+"""The topic of the actions in each module."""
+
 HEADINGS = {
-    "Actions": "action, effect",
     "Other lines": "line, effect",
     "Settings and their defaults": "setting and default, meaning",
-    "Values for the reads setting": "`reads`, how servers answer",
     "State machines": "`machine`, commands",
     "Names in conditions": "name, value",
-    "Server fields in conditions": "field, value",
     "Log entry fields in conditions": "field, value",
     "Message fields in conditions": "field, value",
     "Functions in conditions": "function, value",
@@ -53,6 +81,12 @@ HEADINGS = {
 def rule_id(rule: str) -> str:
     """Return the id of a rule, in bold if a case accepts it."""
     return f"**{code(rule)}**" if rule in CASE_RULES else code(rule)
+
+
+def rule_topic(chapter: Chapter) -> str:
+    """Return the name of the row that lists a chapter's rules. A small box has only one row."""
+    is_large = chapter.box in (FigureBox.SERVERS, FigureBox.BEYOND)
+    return chapter.heading if is_large else str(chapter.box)
 
 
 def code(text: str) -> str:
@@ -71,15 +105,24 @@ def table(name: str) -> str:
     rows: Iterable[tuple[str, ...]]
     if name in HEADINGS:
         headings = HEADINGS[name]
-        rows = [(code(word), prose(text)) for word, text, *_examples in LANGUAGE[name]]
+        rows = [
+            (code(word), prose(text))
+            for word, text, *_examples in LANGUAGE[name]
+            if word not in ONLY_LISTED
+        ]
     elif name in LIMITS:
         headings = "limit, value"
         rows = [(limit, limit_value(*value)) for limit, value in LIMITS[name].items()]
     else:
         headings, rows = {
-            "Properties in Figure 3": (
-                "property, meaning",
-                [(code(row[0]), row[1]) for row in LANGUAGE["Properties"][: len(FIGURE_3)]],
+            "Actions": (
+                "topic, actions",
+                [
+                    (ACTION_TOPICS[module], ", ".join(code(usage_of(kind)) for kind in kinds))
+                    for module, kinds in groupby(
+                        ACTIONS, lambda kind: kind.__module__.rpartition(".")[2]
+                    )
+                ],
             ),
             "Further fields of a server": (
                 "field, meaning",
@@ -101,10 +144,15 @@ def table(name: str) -> str:
                 ],
             ),
             "Rules": (
-                "chapter, ids",
+                "topic, ids",
                 [
-                    (chapter.title, ", ".join(rule_id(rule.id) for rule in chapter.rules))
-                    for chapter in CHAPTERS
+                    (
+                        topic,
+                        ", ".join(
+                            rule_id(rule.id) for chapter in chapters for rule in chapter.rules
+                        ),
+                    )
+                    for topic, chapters in groupby(CHAPTERS, rule_topic)
                 ],
             ),
         }[name]
