@@ -92,7 +92,7 @@ elect S5 with S2 S3 S4
 restart S1
 copy S5 -> S1 S2 S3 S4
 """
-"""The moves that *The whiteboard* lists for parts (a) to (d) of Figure 8."""
+"""The moves for parts (a) to (d) of Figure 8, which *The whiteboard* shows as a diagram."""
 
 FIRST_BOOKING = """raft 1
 cluster 3 seed=1 latency=10..15ms machine=seats no_op=off

@@ -1,4 +1,4 @@
-"""The clicks with which the guide to the whiteboard reproduces Figure 8."""
+"""The clicks that reproduce Figure 8 on a blank whiteboard."""
 
 import pytest
 from PySide6.QtTest import QTest
