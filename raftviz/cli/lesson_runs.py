@@ -30,6 +30,7 @@ from raftviz.teaching.lessons.library.source import (
     LessonNotFoundError,
     LessonSource,
 )
+from raftviz.teaching.lessons.parsing.outline import shipped_summaries
 from raftviz.teaching.lessons.parsing.pictures import picture_files
 from raftviz.teaching.lessons.running.hidden_variants import hidden_variants
 from raftviz.teaching.lessons.running.runner import LessonRun
@@ -237,7 +238,7 @@ def lesson_named(name: str, *folders: Path, step: str = "") -> LessonSource | No
 def check_scenario_name(name: str) -> None:
     """Raise UnreadableError, with a similar scenario or lesson, unless raftviz has a scenario with this name."""
     if not path_exists(str(path_of(name))):
-        known = [*shipped_scenarios(), *(lesson_file.name for lesson_file in catalog.all_lessons())]
+        known = [*shipped_scenarios(), *(summary.name for summary in shipped_summaries())]
         raise UnreadableError(
             f"there's no file, scenario, or lesson named “{name}”{did_you_mean(name, known)}"
         )

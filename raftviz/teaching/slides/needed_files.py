@@ -124,13 +124,10 @@ def names_text(copies: Iterable[FileCopy]) -> str:
 def _linked_lessons(links: list[str], folders: Sequence[Path], target: Path) -> Iterator[FileCopy]:
     """Yield the lessons to which the links lead, also through other lessons, and their pictures."""
     own: dict[str, catalog.LessonFile] = {}
-    for lesson_file in catalog.all_lessons(folders):
-        if not catalog.is_bundled(lesson_file.path):
-            for name in (
-                lesson_file.name,
-                *(lesson_file.lesson.former_names if lesson_file.lesson else ()),
-            ):
-                own.setdefault(name, lesson_file)
+    for lesson_file in catalog.own_lessons(folders):
+        former_names = lesson_file.lesson.former_names if lesson_file.lesson else ()
+        for name in (lesson_file.name, *former_names):
+            own.setdefault(name, lesson_file)
     # Two files with different numbers, such as 01-votes.md and 02-votes.md, are the same lesson.
     taken = {name_of(path): path for path in reversed([*catalog.lessons_in(target)])}
     while links:

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from raftviz.core.reference.questions import SUMMARY_GUIDE
 from raftviz.files.scenario_files import path_exists
 from raftviz.system.plurals import counted
-from raftviz.teaching.lessons.library.catalog import all_lessons, find_lesson, own_file, read_file
+from raftviz.teaching.lessons.library.catalog import find_lesson, own_lessons, read_file
 from raftviz.teaching.lessons.library.source import weekly_bug_source
 from raftviz.teaching.lessons.model import weekly_bug
 from raftviz.teaching.lessons.model.lesson import Lesson
@@ -198,11 +198,7 @@ class LessonSheets:
             else "You haven't chosen a folder yet"
         )
         sheet = HomeSheet(OWN_LESSONS, "My lessons", about, self._wanted)
-        files = [
-            lesson_file
-            for lesson_file in all_lessons(preferences.lesson_folders)
-            if own_file(lesson_file.path)
-        ]
+        files = own_lessons(preferences.lesson_folders)
         parts: dict[str, list[Tile]] = {}
         for lesson in (
             lesson_file.lesson for lesson_file in files if lesson_file.lesson is not None

@@ -110,19 +110,29 @@ def read_listed_file(path: Path) -> LessonFile:
 def all_lessons(folders: Iterable[Path] = ()) -> list[LessonFile]:
     """Return all lessons that come with raftviz or are in ``folders``, sorted by their ``order``.
 
+    The first call parses every built-in lesson, which takes long. Their ``shipped_summaries`` are quicker.
+    """
+    return sorted([*map(read_listed_file, shipped_files()), *own_lessons(folders)], key=_place_of)
+
+
+def own_lessons(folders: Iterable[Path]) -> list[LessonFile]:
+    """Return the lessons in ``folders`` that don't come with raftviz, sorted by their ``order``.
+
     The student's progress is stored under the name of the lesson. So if two files have the same
     name, the second one has a ``fault`` and cannot be opened.
     """
-    found: dict[str, LessonFile] = {}
-    twice: list[LessonFile] = []
-    for folder in (shipped_folder(), *folders):
-        for path in lessons_in(folder):
-            lesson_file = read_listed_file(path)
-            first = found.setdefault(lesson_file.name, lesson_file)
-            if first.path != path:
-                fault = f"{path}:1: another lesson is already named “{lesson_file.name}”; rename this file"
-                twice.append(LessonFile(lesson_file.name, path, None, fault))
-    return sorted([*found.values(), *twice], key=_place_of)
+    first_paths = {name_of(path): path for path in shipped_files()}
+    found = []
+    for path in dict.fromkeys(path for folder in folders for path in lessons_in(folder)):
+        name = name_of(path)
+        if is_bundled(path):
+            continue
+        if first_paths.setdefault(name, path) == path:
+            found.append(read_listed_file(path))
+        else:
+            fault = f"{path}:1: another lesson is already named “{name}”; rename this file"
+            found.append(LessonFile(name, path, None, fault))
+    return sorted(found, key=_place_of)
 
 
 def _place_of(file: LessonFile) -> ListPlace:
@@ -162,13 +172,11 @@ def find_lesson(name: str, folders: Iterable[Path] = (), step: str = "") -> Less
             known.setdefault(name_of(found), found)
     if found_by_name := known.get(wanted):
         return found_by_name
-    parts = {
-        lesson_file.path: lesson_file.lesson.ids
-        for lesson_file in all_lessons(folders)
-        if lesson_file.lesson is not None and wanted in lesson_file.lesson.former_names
-    }
+    ids = {summary.path: summary.ids for summary in shipped_summaries()}
+    ids |= {file.path: file.lesson.ids for file in own_lessons(folders) if file.lesson}
+    parts = [part for part in ids if wanted in ids[part].former_names]
     if parts:
-        return min(parts, key=lambda part: parts[part].step_index(step) is None)
+        return min(parts, key=lambda part: ids[part].step_index(step) is None)
     raise LessonNotFoundError(
         f"lesson “{name}” not found" + did_you_mean(name, [*known, weekly_bug.NAME])
     )
