@@ -42,7 +42,7 @@ def answer_for(
 def _answer(past: RunPast, subject: selection.Subject, checker: Checker | None) -> WhyAnswer | None:
     moment = past.moment
     if isinstance(subject, selection.PickedQuestion):
-        answer = topic_answer(past, subject)
+        answer = topic_answer(past, subject) if moment.count else None
         return answer and _with_differences(past, answer, answer.event)
     if isinstance(subject, selection.PickedClient | selection.PickedEntry | selection.PickedServer):
         for question in topic_questions(past):

@@ -390,8 +390,10 @@ class TestWaysToOpen:
         assert why_page(person).subject == PickedViolation(0)
 
 
-def test_before_the_first_event_there_is_nothing_to_explain(person: Person) -> None:
+@pytest.mark.parametrize("selected", [None, PickedServer(1)])
+def test_before_the_first_event_there_is_nothing_to_explain(person: Person, selected) -> None:
     person.press("Home")
+    person.window.controller.select(selected)
     person.press("Q")
     assert why_page(person).title.words == NO_EVENT
 
