@@ -203,5 +203,23 @@ def pipelining(window: MainWindow) -> Recorder:
     return recorder
 
 
-ANIMATIONS = {"first-steps": first_steps, "pipelining": pipelining}
+def figure_2(window: MainWindow) -> Recorder:
+    """Open *Trace* after the leader has crashed, and step through the election."""
+    scenario = parse_scenario(START.replace("seed=4", "seed=1") + "crash leader\n")
+    recorder, session = Recorder(window), Session.of_scenario(scenario)
+    window.resize(*SIZE)
+    window.controller.open(session)
+    window.controller.end()
+    recorder.move_to(window.toolbar.button("trace"))
+    recorder.click()
+    recorder.move_to(window.play_bar.buttons["step"])
+    for _ in range(ELECTION_STEPS):
+        recorder.click()
+        recorder.rest()
+        recorder.keep_picture(READING_MS)  # The lines take longer to read than a sentence.
+    assert leader_of(session.moment.state.hosts)
+    return recorder
+
+
+ANIMATIONS = {"first-steps": first_steps, "figure-2": figure_2, "pipelining": pipelining}
 """The animations by the name of their file."""
