@@ -2,10 +2,11 @@
 
 from collections.abc import Callable, Collection
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QFrame, QLabel, QWidget
 
 from raftviz.core.reference.rulebook import CHAPTERS, FigureBox, Rule
+from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.widgets.buttons import WrappingButton
@@ -31,6 +32,11 @@ class BoxView(QFrame):
         title.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._column = column_layout(None, margins=(6, 0, 6, 8), spacing=0)
         column_layout(self, title, self._column, margins=0, spacing=0)
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        """The column decides the size, but Qt would wrap all lines to find this one."""
+        return QSize(1, 1)
 
     @property
     def parts(self) -> list[QWidget]:
@@ -103,7 +109,8 @@ class BeyondBoxView(BoxView):
             self._shown, self._unused = self.add_lines(lambda rule: rule.id in used), []
             self._column.addWidget(self.fold)
             for part in (*self._shown, self.fold):
-                part.show()
+                if part.isHidden():  # Showing a new line would wrap it at a wrong width.
+                    part.show()
             self._intro.setVisible(bool(self._shown))
             self._fold(is_folded=self.is_folded)
 

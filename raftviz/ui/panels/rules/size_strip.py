@@ -81,6 +81,10 @@ class SizeStrip(QWidget):
         super().__init__()
         self.theme = LIGHT
         self.setAccessibleName("Cluster sizes")
+        self.buttons: list[SizeButton] = []
+        """They're created for the first verdict that has sizes."""
+
+    def _create_table(self) -> None:
         self.buttons = [SizeButton(self) for _ in (0, *SIZES)]
         self._group, self._key = QButtonGroup(self), text_label(tone="muted")
         for servers, button in enumerate(self.buttons):
@@ -94,10 +98,15 @@ class SizeStrip(QWidget):
 
     def show_sizes(self, sizes: Sequence[SizeAnswer], selected: int | None) -> None:
         """Show these answers. Without any, hide the strip."""
+        if not sizes:
+            self.hide()
+            return
+        if not self.buttons:
+            self._create_table()
         for size in sizes:
             self.buttons[size.quorums.servers].show_answer(size)
         has_dash = any(None in (size.quorums.votes, size.quorums.copies) for size in sizes)
         self._key.setText(f"{_KEY} A dash means “impossible”." if has_dash else _KEY)
         with QSignalBlocker(self._group):
             self.buttons[selected or 0].setChecked(True)
-        self.setVisible(bool(sizes))
+        self.show()

@@ -7,7 +7,6 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QWidget
 
-from raftviz.raft.variants.variant import Extension
 from raftviz.tools.search.verdict.model import Liveness, Safety, Verdict
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
@@ -65,7 +64,8 @@ class RuleVerdictCard(QFrame):
         self._division_box = QFrame()
         self._division_box.setProperty("block", "question")
         column_layout(self._division_box, self.division, FlowRow(self.division_button), margins=8)
-        self.answers = [AnswerText() for _ in range(1 + len(Extension))]
+        self.answers = [AnswerText()]
+        """More are created for a verdict that has several answers."""
         self.close_button = tool_button("×", tip="Close", name="Close Figure 2")
         self.close_button.setObjectName("close-card")
         self.bar = ThinProgressBar("Checking if it's still safe")
@@ -75,7 +75,7 @@ class RuleVerdictCard(QFrame):
         self._html = ""
         self._empty, page, self._area = QWidget(), QWidget(), StretchingPageArea()
         body = (self.evidence, 1), (self.article, 1), (self._empty, 1)
-        column = column_layout(page, margins=0, spacing=8)
+        self._column = column = column_layout(page, margins=0, spacing=8)
         self._area.setAccessibleName("Verdict")
         self._area.show_page(page)
         self._area.setParent(self)  # A later change of the parent would style all contents again.
@@ -105,6 +105,9 @@ class RuleVerdictCard(QFrame):
         self._show_answers([first, *others])
 
     def _show_answers(self, answers: list[tuple[str, str, str, str]]) -> None:
+        while len(self.answers) < len(answers):
+            self.answers.append(AnswerText())
+            self._column.insertWidget(self._column.indexOf(self.bar), self.answers[-1])
         for view, answer in zip_longest(self.answers, answers):
             view.show_text(*answer or ())
         texts = self.division.text(), *(text for *words, _ in answers for text in words)

@@ -37,6 +37,15 @@ def test_no_folded_line_alternative_or_story_is_created(person: Person) -> None:
     view = page(person)
     assert all(line.isVisible() for line in view.sheet.lines.values())
     assert not any(map(view.findChildren, (AlternativeButton, ConditionField, StoryView)))
+    assert (view.sizes.buttons, len(view.card.answers)) == ([], 1)
+
+
+def test_each_line_is_wrapped_at_one_width(person: Person) -> None:
+    lines = page(person).sheet.lines.values()
+    QApplication.processEvents()
+    assert {width for line in lines for width in line.button._text._heights} == {
+        line.button.width() for line in lines
+    }
 
 
 def test_the_stage_is_not_resized_before_the_page_hides_it(person: Person) -> None:
