@@ -4,8 +4,9 @@ from cmath import pi, rect
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QPointF, QRectF, Qt
-from PySide6.QtGui import QPainter, QPaintEvent, QPen, QResizeEvent
+import attrs
+from PySide6.QtCore import QPointF, QRect, QRectF, Qt
+from PySide6.QtGui import QColor, QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QLayout, QWidget
 
 from raftviz.teaching.lessons.progress.course import CourseItem, LastChapter
@@ -16,7 +17,7 @@ from raftviz.ui.base.theme.sizes import CAPTION_PX
 from raftviz.ui.base.widgets.buttons import option_button
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
-from raftviz.ui.home.pictures import MOTIFS, Motif, TilePicture
+from raftviz.ui.home.pictures import MOTIFS, Motif, TilePicture, theme_around
 from raftviz.ui.home.sheet import HomeRequests, HomeSheet, shortened, text_button
 from raftviz.ui.home.tiles import CHECK_MARK, GAP, Tile, TileGrid, heading_label
 
@@ -86,10 +87,10 @@ def last_chapter_card(chapter: LastChapter, wanted: HomeRequests, *, is_next: bo
     following = next((rule for rule in rules if is_next and rule not in solved), None)
     rows = []
     for rule in rules:
-        row = Tile(rule, SHORT_TITLES[rule], "", partial(wanted.exercise.emit, rule))
+        row = CourseRow(rule, SHORT_TITLES[rule], "", partial(wanted.exercise.emit, rule))
         row.setAccessibleDescription("Solved" if rule in solved else "Not solved yet")
         mark = ResultMark(is_finished=rule in solved, side=_SMALL_MARK_PX)
-        _arrange_row(row, mark, is_next=rule == following, height=_SMALL_MARK_PX)
+        row.arrange_row(mark, None, is_next=rule == following, height=_SMALL_MARK_PX)
         rows.append(row)
     check = text_button(
         "check-implementation",
@@ -124,7 +125,7 @@ def course_row(
     item: CourseItem, wanted: HomeRequests, result: QWidget | None, *, is_next: bool, has_star: bool
 ) -> Tile:
     """Return the row of a lesson or a challenge. ``result`` replaces the text at its end."""
-    row = Tile(item.name, item.title, item.result, partial(wanted.lesson.emit, item.name))
+    row = CourseRow(item.name, item.title, item.result, partial(wanted.lesson.emit, item.name))
     state = f"{item.state}. No shorter solution is known." if has_star else item.state
     row.setAccessibleName(item.numbered_title)
     row.setAccessibleDescription(state)
@@ -132,59 +133,63 @@ def course_row(
     mark = ResultMark(
         item.number, is_finished=item.is_finished, is_square=item.is_challenge, has_star=has_star
     )
-    layout = _arrange_row(row, mark, is_next=is_next)
-    if result is not None:
-        row.about.hide()
-        result.setFont(row.about.font())
-        layout.addWidget(result)
+    if result is None and item.result:
+        result = row.about
+        result.setWordWrap(False)
+    row.arrange_row(mark, result, is_next=is_next)
     return row
 
 
-def _arrange_row(row: Tile, mark: QWidget, *, is_next: bool, height: int = 28) -> QLayout:
-    row.setProperty("row", "true")
-    row.setProperty("next", is_next)
-    row.title.setFont(changed_font(row.font(), 1.08, bold=is_next))
-    row.about.setFont(row.font())
-    row.about.setWordWrap(False)
-    layout = row_layout(row, mark, (row.title, 1), row.about, margins=(6, 2, 6, 2), spacing=6)
-    layout.addStrut(round(height * word_scale()))
-    return layout
-
-
-class ResultMark(QLabel):
+@attrs.frozen
+class ResultMark:
     """A circle with the number of a lesson, or a square for a challenge. A finished one is filled."""
 
-    def __init__(
-        self,
-        number: int = 0,
-        *,
-        is_finished: bool,
-        is_square: bool = False,
-        has_star: bool = False,
-        side: int = 24,
+    number: int = 0
+    is_finished: bool = False
+    is_square: bool = False
+    has_star: bool = False
+    side: int = 24
+
+
+class CourseRow(Tile):
+    """A tile with one line. It paints its mark itself, because each widget makes the sheet open more slowly."""
+
+    mark = ResultMark()
+
+    def arrange_row(
+        self, mark: ResultMark, result: QWidget | None, *, is_next: bool, height: int = 28
     ) -> None:
-        super().__init__(str(number) if number and not is_finished else "")
-        self._is_finished, self._is_square, self._has_star = is_finished, is_square, has_star
-        self.setProperty("tone", "good" if is_finished else "muted")
-        self.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        side = round(side * word_scale())
-        self.setFixedSize(side, side)
+        """Place the title between the mark and the result."""
+        self.mark = mark
+        self.setProperty("row", "true")
+        self.setProperty("next", is_next)
+        self.title.setFont(changed_font(self.font(), 1.08, bold=is_next))
+        if result is not None:
+            result.setFont(self.font())
+        margins = round(mark.side * word_scale()) + 12, 2, 6 if result else 12, 2
+        layout = row_layout(self, (self.title, 1), result or 0, margins=margins, spacing=6)
+        layout.addStrut(round(height * word_scale()))
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
         super().paintEvent(event)
-        color, sign = self.palette().windowText().color(), self.window().palette().base().color()
-        radius = 4 if self._is_square else 9
+        mark, theme = self.mark, theme_around(self)
+        color, sign = theme.good if mark.is_finished else theme.muted, QColor(theme.surface)
+        side, radius = round(mark.side * word_scale()), 4 if mark.is_square else 9
+        area = QRect(6, (self.height() - side) // 2, side, side)
         with QPainter(self) as p:
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
+            p.setPen(QPen(QColor(color), 0.8))
+            if mark.is_finished:
+                p.setBrush(QColor(color))
+            elif mark.number:
+                p.drawText(area, Qt.AlignmentFlag.AlignCenter, str(mark.number))
+            p.setViewport(area)
             p.setWindow(0, 0, 20, 20)
-            p.setPen(QPen(color, 0.8))
-            if self._is_finished:
-                p.setBrush(color)
             p.drawRoundedRect(QRectF(1, 1, 18, 18), radius, radius)
-            if self._has_star:
+            if mark.has_star:
                 p.setBrush(sign)
                 p.drawPolygon([QPointF(corner.real, corner.imag) for corner in _STAR])
-            elif self._is_finished:
+            elif mark.is_finished:
                 p.setPen(QPen(sign, 1.6))
                 p.drawPolyline(CHECK_MARK)

@@ -1,6 +1,7 @@
 """The parts of the home page: tiles, their grid, and a bar for progress."""
 
 from collections.abc import Callable, Sequence
+from functools import cached_property
 
 from PySide6.QtCore import QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
@@ -48,10 +49,15 @@ class Tile(OptionButton):
         self.setAccessibleDescription(about)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        self.title, self.about = heading_label(title), note_label(about)
+        self.title, self._about_text = heading_label(title), about
         self.motif: Motif | None = MOTIFS.get(id_)
         """What the picture shows. Set it before the tile is arranged."""
         self.clicked.connect(lambda _=False: run())
+
+    @cached_property
+    def about(self) -> QLabel:
+        """The label with the sentence. A row that has no sentence never creates it."""
+        return note_label(self._about_text)
 
     def arrange(self, *below: QWidget | QLayout) -> "Tile":
         """Place the texts and other parts beside the picture, or on a tint if there is none. Return the tile."""

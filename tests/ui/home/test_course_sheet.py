@@ -2,7 +2,7 @@
 
 import pytest
 from PySide6.QtCore import QEvent
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
@@ -10,6 +10,7 @@ from raftviz.teaching.lessons.library.catalog import find_lesson, read_file
 from raftviz.teaching.lessons.parsing.outline import BUG_HUNTS, CASES, shipped_summaries
 from raftviz.teaching.lessons.progress.progress_tables import FINISHED
 from raftviz.teaching.lessons.running.challenge import best_known
+from raftviz.ui.home.course_sheet import CourseRow
 from raftviz.ui.home.tiles import CourseProgress
 from raftviz.ui.teaching.lessons.window.bars import LessonBar
 from tests.teaching.lessons.sample_lessons import complete_steps, solve_exercises
@@ -21,6 +22,11 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(Session.of_settings(Settings()))
+
+
+def test_a_row_has_no_widget_for_its_mark_or_an_empty_result(person: Person) -> None:
+    rows = [row for row in person.home("learn").values() if isinstance(row, CourseRow)]
+    assert {len(row.findChildren(QWidget)) for row in rows} == {1, 2}
 
 
 def test_each_lesson_and_challenge_can_be_opened_from_the_start(person: Person) -> None:
