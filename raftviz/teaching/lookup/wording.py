@@ -105,7 +105,8 @@ _REPLACEMENTS = tuple(
 )
 """Each pattern begins with a space, because Python finds a space much faster than the border of a word."""
 
-_ANY_PHRASE = re.compile(f" (?:{'|'.join(_PATTERNS)}) ")
+_ANY_PHRASE = re.compile(re.sub(r"\((?!\?)", "(?:", f" ({'|'.join(_PATTERNS)}) "))
+"""It captures no group, so that Python can skip most alternatives by their first letter."""
 
 _OTHER_SCRIPT = r"[^\x00-\u036f\u1e00-\u1eff]"
 """A character that is not Latin. Chinese or Japanese text has no spaces around an English word."""
@@ -113,6 +114,9 @@ _OTHER_SCRIPT = r"[^\x00-\u036f\u1e00-\u1eff]"
 _WORD_BORDER = re.compile(
     rf"_|(?<=[a-z])(?=[A-Z\d])|(?<=[A-Za-z\d])(?={_OTHER_SCRIPT})|(?<={_OTHER_SCRIPT})(?=[A-Za-z\d])"
 )
+
+_PLAIN_WORD = re.compile(r"[(“`]*([A-Za-z][a-z]*)[.,:;?)”`]*")
+"""Most of a text. It's much faster to recognize than to split."""
 
 _INNER_DOT = re.compile(r"(?<=\d)\.(?=\d)")
 """A letter replaces this dot, so §5.4 is one word and doesn't match any other 5 and 4."""
@@ -123,6 +127,8 @@ _ASKING_TO_SEE = frozenset(("show", "open", "see", "view", "find", "paper", "pag
 @lru_cache(maxsize=10_000)
 def _spaced_words(text: str) -> str:
     """Return the words in lower case, each after a space."""
+    if plain := _PLAIN_WORD.fullmatch(text):
+        return f" {plain[1].lower()}"
     spaced = _WORD_BORDER.sub(" ", text).lower()
     return "".join(f" {word}" for word in words_in(_INNER_DOT.sub("x", spaced)))
 

@@ -7,7 +7,7 @@ works before the window is built.
 import gc
 from collections.abc import Callable
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
@@ -65,7 +65,7 @@ class HomeCluster(QWidget):
         self.plays = True
         """Whether the cluster plays while it is visible."""
         self._is_on_screen = False
-        """Unlike ``isVisible``, this is False in a minimized window."""
+        """Unlike ``isVisible``, this is False in a minimized window and behind a dialog."""
         self._has_reduced_motion = False
         self._writes = len(_FIRST_WRITES_MS)
         self._acted_at = 0
@@ -254,6 +254,15 @@ class HomeCluster(QWidget):
         super().showEvent(event)
         self._is_on_screen = event.spontaneous() or not self.window().isMinimized()
         self._set_playing(plays=self.plays)
+
+    @guarded(default=False)
+    def event(self, event: QEvent) -> bool:
+        """Rest behind a dialog such as the search, which needs the time."""
+        if event.type() in (QEvent.Type.WindowBlocked, QEvent.Type.WindowUnblocked):
+            is_free = event.type() == QEvent.Type.WindowUnblocked
+            self._is_on_screen = is_free and self.isVisible() and not self.window().isMinimized()
+            self._set_playing(plays=self.plays)
+        return super().event(event)
 
     @guarded
     def hideEvent(self, event: QHideEvent) -> None:

@@ -126,6 +126,13 @@ def test_the_cluster_rests_until_a_minimized_window_is_restored(
     assert person.window.home.is_playing
 
 
+def test_the_cluster_rests_behind_the_search(person: Person, cluster: HomeCluster) -> None:
+    person.window.command_actions["palette"].trigger()
+    assert not any(timer.isActive() for timer in cluster.controller.findChildren(QTimer))
+    QApplication.activeModalWidget().reject()
+    assert person.window.home.is_playing
+
+
 def test_a_booking_after_a_crash_waits_and_the_sentence_says_why(
     person: Person, cluster: HomeCluster
 ) -> None:
