@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Qt
+from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QApplication, QBoxLayout
 
 from raftviz.compat.layouts import open_panels_of
@@ -45,6 +45,8 @@ class Layouts(QObject):
     While a lesson is open, the window shows the lesson view, until the user asks for all tools.
     """
 
+    _task_changed = Signal()
+
     def __init__(self, window: WindowParts, wear: Callable[[Theme | None], None]) -> None:
         """Create the controller. ``wear`` is an argument of ``PresenterMode``."""
         super().__init__(window)
@@ -62,7 +64,7 @@ class Layouts(QObject):
         self._named: tuple[str, ...] = ()
         """The ids of the panels that belong to the current step or slide."""
         self._page: Place | None = None
-        self._is_diagram_large = False
+        self._is_diagram_large = self._is_fit_queued = False
         self._picture: tuple[object, ...] = ()
         """What decides about the stage and the sizes, apart from the situation."""
         self._answer: Session | None = None
@@ -80,8 +82,9 @@ class Layouts(QObject):
         ):
             signal.connect(self.follow)
         for signal in (self._lessons.changed, self._lessons.tasks.changed):
-            # The panel must first show the task, whose height limits the frame below it.
-            signal.connect(self.fit, Qt.ConnectionType.QueuedConnection)
+            signal.connect(self._fit_to_task)
+        # The panel must first show the task, whose height limits the frame below it.
+        self._task_changed.connect(self._fit_to_shown_task, Qt.ConnectionType.QueuedConnection)
         context.controller.session_changed.connect(self._uncover_run)
         context.get(Activities).add_part(self._note_tools)
         self._lessons.active.closed.connect(self._leave_lesson)
@@ -347,6 +350,16 @@ class Layouts(QObject):
     def fit(self) -> None:
         """Adapt the sizes of the places to the size of the window."""
         self._sizes.apply()
+
+    def _fit_to_task(self) -> None:
+        """Fit the places once, however often the lesson changes during a click."""
+        if not self._is_fit_queued:
+            self._is_fit_queued = True
+            self._task_changed.emit()
+
+    def _fit_to_shown_task(self) -> None:
+        self._is_fit_queued = False
+        self.fit()
 
     @property
     def text_scale(self) -> float:

@@ -35,6 +35,7 @@ _LESSON_MODULES = (
     "ui.teaching.lessons.column.panel",
     "teaching.lessons.progress.carried_places",
     "ui.teaching.lessons.window.view",
+    "ui.teaching.lessons.window.sizes",
 )
 """The modules that a lesson needs. They come first, because most users begin with one."""
 

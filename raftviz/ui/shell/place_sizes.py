@@ -130,7 +130,8 @@ class PlaceSizes:
 
     @property
     def _server_count(self) -> int:
-        return len(self._window.context.controller.session.moment.servers)
+        session = self._window.context.controller.session
+        return len(session.history.servers_at(session.branch, session.count))
 
     @property
     def _wide_place(self) -> Place | None:

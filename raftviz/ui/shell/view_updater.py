@@ -69,15 +69,16 @@ class ViewUpdater(QObject):
             self._controller.comparing.stop()  # It shows more than the deciding server knows.
         if self._compare.showing:
             self._compare.show_moment()
-        self._show_branch(session)
-        self._cover_panels(session)
-        window.play_bar.show_session(session)
-        if self._controller.caption != self._caption:
-            self._show_reason()
-        window.caption_widget.show_silence(session.moment)
-        window.caption_widget.show_time(session.moment)
-        for panel in window.panels.values():
-            panel.show_session(session)
+        with session.spoilers.reading():
+            self._show_branch(session)
+            self._cover_panels(session)
+            window.play_bar.show_session(session)
+            if self._controller.caption != self._caption:
+                self._show_reason()
+            window.caption_widget.show_silence(session.moment)
+            window.caption_widget.show_time(session.moment)
+            for panel in window.panels.values():
+                panel.show_session(session)
         if self._has_only_heartbeats(session, shown_count):
             window.context.actions.update_later()
         else:
@@ -148,11 +149,12 @@ class ViewUpdater(QObject):
     def _show_reason(self) -> None:
         if self._controller.views.postpone(self._show_reason, UpdateOrder.CAPTION):
             return
-        caption = self._caption = self._controller.caption
-        self._window.caption_widget.show_caption(caption)
-        self._window.caption_widget.show_silence(self._controller.session.moment)
-        self._window.caption_widget.show_time(self._controller.session.moment)
         session = self._controller.session
+        with session.spoilers.reading():
+            caption = self._caption = self._controller.caption
+            self._window.caption_widget.show_caption(caption)
+            self._window.caption_widget.show_silence(session.moment)
+            self._window.caption_widget.show_time(session.moment)
         # A stage that is about to show another event gets the subject with it, and is laid out only once.
         if self._compare.showing or self._shown_position == (session.branch, session.count):
             self._window.stage.set_subject(caption.subject)

@@ -84,6 +84,9 @@ class DatabaseFile:
     @contextmanager
     def reading(self) -> Iterator[None]:
         """Let the queries of a block share one connection, until a change or an error occurs."""
+        if self._reader is not None:
+            yield
+            return
         self.execute("SELECT 1")  # Find out whether the data is in the file or in memory.
         with ExitStack() as stack:
             with suppress(Exception):

@@ -230,11 +230,13 @@ class ProgressStore:
         even if it now has other steps.
         """
         student = self.student if student is None else student
-        answers = [answer.is_right for answer in self.first_answers(lesson, student)]
         where, of = _where(lesson, student)
-        ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
+        with self.reading():
+            answers = [answer.is_right for answer in self.first_answers(lesson, student)]
+            ((best,),) = self._file.execute(f"SELECT MIN(acts) FROM challenge {where}", *of)
+            done = self._done(lesson, student)
         asked = len(lesson.questions) if answers and number_of_test(lesson.name) else len(answers)
-        return LessonProgress(self._done(lesson, student), sum(answers), asked, best or 0)
+        return LessonProgress(done, sum(answers), asked, best or 0)
 
     def _done(self, lesson: LessonIds, student: str) -> frozenset[str]:
         """Return the ids of the finished steps. A removed step counts for the step to which it leads."""

@@ -1,5 +1,7 @@
 """A click in a lesson does its work once, and none for things that the student cannot see."""
 
+from pathlib import Path
+
 import pytest
 from PySide6.QtWidgets import QApplication
 from shiboken6 import delete
@@ -17,6 +19,7 @@ from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.ui.home.entrances import LEARN
 from raftviz.ui.home.page import HomePage
 from raftviz.ui.panels.history.model import HistoryModel
+from raftviz.ui.shell.place_sizes import PlaceSizes
 from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.lessons.column.panel import LessonPanel
 from raftviz.ui.teaching.lessons.column.step_page import StepPage
@@ -67,6 +70,23 @@ def test_the_start_of_a_lesson_fills_its_panel_once(window, calls_of):
     pages = calls_of(StepPage, "show_step")
     window.lessons.open("split-votes")
     assert len(pages) == 1
+
+
+def test_several_changes_of_a_lesson_fit_the_places_once(window, calls_of):
+    window.lessons.open("split-votes")
+    QApplication.processEvents()
+    fits = calls_of(PlaceSizes, "apply")
+    for _ in range(3):
+        window.lessons.tasks.changed.emit()
+    QApplication.sendPostedEvents()
+    assert len(fits) == 1
+
+
+def test_the_start_of_a_lesson_does_not_list_the_shipped_files_again(window, calls_of):
+    catalog.find_lesson("split-votes")
+    listings = calls_of(Path, "rglob")
+    window.lessons.open("split-votes")
+    assert not listings
 
 
 def test_leaving_the_course_page_for_another_lesson_does_not_rebuild_it(window, calls_of):
