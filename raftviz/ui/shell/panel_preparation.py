@@ -5,6 +5,7 @@ from importlib import import_module
 from inspect import getmembers
 
 from PySide6.QtCore import QObject, QTimer
+from PySide6.QtWidgets import QApplication
 
 from raftviz.system.garbage_collection import promote_new_objects
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -67,7 +68,7 @@ None of them may import pyqtgraph, because its import cannot be divided and woul
 
 
 class PanelPreparation(QObject):
-    """Imports the modules of panels and reads the lessons, in short steps, while nothing is played."""
+    """Imports the modules of panels and reads the lessons, in short steps, unless a run plays or a dialog is open."""
 
     def __init__(
         self, controller: SessionController, is_home_playing: Callable[[], bool] = bool
@@ -81,7 +82,8 @@ class PanelPreparation(QObject):
 
     @guarded
     def _work(self) -> None:
-        if not self._controller.session.playback.playing and next(self._steps, None) is None:
+        is_busy = self._controller.session.playback.playing or QApplication.activeModalWidget()
+        if not is_busy and next(self._steps, None) is None:
             self._timer.stop()
 
 

@@ -6,6 +6,7 @@ import sys
 from itertools import takewhile
 
 import pytest
+from PySide6.QtWidgets import QDialog
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
@@ -37,6 +38,18 @@ def test_nothing_is_prepared_during_playback(
     qtbot: QtBot, controller: SessionController, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     controller.session.playback.playing = True
+    preparation = PanelPreparation(controller)
+    preparation._steps = iter(["a step"])
+    preparation._work()
+    assert list(preparation._steps) == ["a step"]
+    controller.deleteLater()
+
+
+def test_nothing_is_prepared_while_a_dialog_is_open(
+    qtbot: QtBot, controller: SessionController
+) -> None:
+    qtbot.addWidget(dialog := QDialog())
+    dialog.open()
     preparation = PanelPreparation(controller)
     preparation._steps = iter(["a step"])
     preparation._work()
