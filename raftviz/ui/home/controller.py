@@ -25,6 +25,7 @@ from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.reader_events import without_reader_events
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
+from raftviz.ui.base.theme.stylesheet import let_style_wait, restyle_if_stale
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTICE, TEACH
 from raftviz.ui.teaching.lessons.control.controller import LessonController
@@ -124,8 +125,10 @@ class HomeController(QObject):
             self.page = page or HomePage(
                 context.preferences, self._lessons.progress.store, self._theme
             )
+            let_style_wait(self.page)
             self._connect(self.page)
         else:
+            restyle_if_stale(self.page)
             self.page.store = self._lessons.progress.store
             self.page.show_overview()
         self.page.cover(context.window)

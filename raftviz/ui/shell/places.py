@@ -15,7 +15,7 @@ from raftviz.ui.base.session.arrangement import (
     Place,
     WindowMode,
 )
-from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.theme.stylesheet import restyle_if_stale, set_style_property
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP, PlaceFrame
@@ -153,6 +153,7 @@ class Places(QWidget):
         self.give_stage_away(is_given=self._is_stage_given)
         self.comparison.setVisible(has_comparison and not is_covered)
         for frame, panel in shown.items():
+            restyle_if_stale(frame)
             frame.show_panel(panel, is_closable=arrangement.is_closable(panel))
             frame.show()
         self._left.setVisible(has_stage or has_comparison or wide is not None)
@@ -188,6 +189,8 @@ class Places(QWidget):
             self._show_play_bar()
 
     def _show_play_bar(self) -> None:
+        if self._has_play_bar:
+            restyle_if_stale(self._play_bar)
         is_left_out = self._has_play_bar and self._is_play_bar_idle and not self._arrangement.wide
         room = self._play_bar.sizeHint().height() + GAP if is_left_out else 0
         self._reserved.changeSize(0, self._reserved_height + room)

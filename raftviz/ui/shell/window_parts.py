@@ -11,7 +11,7 @@ from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt import accessibility
 from raftviz.ui.base.qt.screens import place
 from raftviz.ui.base.theme.fonts import changed_font, set_word_scale
-from raftviz.ui.base.theme.stylesheet import palette_of, sheet_of
+from raftviz.ui.base.theme.stylesheet import let_style_wait, palette_of, restyle, window_sheet
 from raftviz.ui.base.theme.theme import DARK, LIGHT, THEMES, Theme
 from raftviz.ui.base.widgets import plain_text
 from raftviz.ui.base.widgets.labels import text_label
@@ -72,7 +72,9 @@ class WindowParts(QtWidgets.QMainWindow):
         self.setMinimumSize(*_SMALLEST)
         self.resize(_LARGEST)
         accessibility.install()
-        plain_text.install()
+        self.setObjectName("main-window")
+        # Qt only passes a new font on to the children of widgets that are below a style sheet.
+        self.setStyleSheet("QMainWindow {}")
         # Apply the style before the widgets exist. Otherwise, Qt would style each widget twice.
         theme = preferred_theme(preferences)
         self.scale_words(theme.text_scale * preferences.text_scale)
@@ -120,6 +122,7 @@ class WindowParts(QtWidgets.QMainWindow):
         self.slide_mark.hide()
         self.setMenuWidget(top)
         self._create_places()
+        let_style_wait(self.menu_bar, self.toolbar, self.play_bar, *self.places.frames.values())
 
     def _create_places(self) -> None:
         """Create the frames for the stage and the panels."""
@@ -204,5 +207,11 @@ class WindowParts(QtWidgets.QMainWindow):
         if style == self._applied_style:
             return
         self.theme, self._applied_style = theme, style
-        QtWidgets.QApplication.setPalette(palette_of(theme))
-        self.setStyleSheet(sheet_of(theme))
+        application = QtWidgets.QApplication.instance()
+        assert isinstance(application, QtWidgets.QApplication)
+        application.setPalette(palette_of(theme))
+        # For a new sheet on the window, Qt styles every widget twice, even a hidden one. For a new
+        # sheet on the application, it only styles those it remembers, and ``unpolish`` clears them.
+        application.style().unpolish(application)
+        application.setStyleSheet(plain_text.PLAIN_SHEET + window_sheet(theme, self.objectName()))
+        restyle(self)

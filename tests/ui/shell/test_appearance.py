@@ -43,6 +43,28 @@ class TestDetail:
 
 
 class TestThemes:
+    def test_hidden_parts_catch_up_when_they_appear(self, person: Person) -> None:
+        window = person.window
+        window.home.show()
+        window.home.leave()
+        window.toolbar.hide()
+        window.looks.choose_theme("dark")
+        window.looks.choose_text_scale(1.5)
+        window.toolbar.show()
+        window.context.show_panel("diagram")
+        window.home.show()
+        for part in (window.toolbar.button("clock"), window.home.page.message):
+            assert part.font().pointSizeF() == window.font().pointSizeF()
+        title = window.places.frame_of("diagram").title
+        assert title.palette().windowText().color().name().upper() == DARK.text
+
+    def test_a_theme_styles_no_other_window(self, person: Person) -> None:
+        person.window.looks.choose_theme("dark")
+        label = QLabel()
+        label.setProperty("tone", "accent")
+        label.ensurePolished()
+        assert label.palette().windowText().color().name().upper() != DARK.accent
+
     def test_each_theme_has_a_shortcut(self, person: Person) -> None:
         for key, theme in (("Alt+3", DARK), ("Alt+4", CONTRAST), ("Alt+5", PROJECTOR)):
             person.press(key)

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QScrollArea, QWidget
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
+from raftviz.ui.base.theme.stylesheet import restyle_if_stale
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 
@@ -136,6 +137,8 @@ class LazyPanel(QWidget):
     def set_seen(self, seen: bool) -> None:  # noqa: FBT001 - a setter
         """Create the panel when it is first shown. Update it whenever it is shown or hidden."""
         self.is_seen = seen
+        if seen:
+            restyle_if_stale(self)
         if seen and self.view is None:
             with without_reader_events():
                 self._create_view()

@@ -7,7 +7,7 @@ Names and notes can come from untrusted files, so this would be unsafe.
 from PySide6.QtGui import Qt
 from PySide6.QtWidgets import QApplication, QLabel
 
-_PLAIN = """
+PLAIN_SHEET = """
 QLabel, QToolTip { qproperty-textFormat: PlainText; }
 QLabel[html="true"] { qproperty-textFormat: RichText; }
 """
@@ -16,8 +16,8 @@ QLabel[html="true"] { qproperty-textFormat: RichText; }
 def install() -> None:
     """Make all labels and tooltips show plain text by default. A second call has no effect."""
     application = QApplication.instance()
-    if isinstance(application, QApplication) and application.styleSheet() != _PLAIN:
-        application.setStyleSheet(_PLAIN)
+    if isinstance(application, QApplication) and PLAIN_SHEET not in application.styleSheet():
+        application.setStyleSheet(PLAIN_SHEET)
 
 
 def set_html(label: QLabel, html: str) -> None:

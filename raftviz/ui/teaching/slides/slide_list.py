@@ -23,6 +23,7 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
+from raftviz.ui.base.theme.stylesheet import let_style_wait
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import mark_command, push_button
 from raftviz.ui.base.widgets.labels import text_label
@@ -83,8 +84,8 @@ class SlideList(QToolBar):
 
     def __init__(self, context: AppContext, plans: ClassPlans, show: SlideShow) -> None:
         """Create the list and its buttons, and keep them up to date with ``show``."""
-        super().__init__("Slides", context.window, movable=False)
-        self.setObjectName("slides")
+        super().__init__("Slides", context.window, movable=False, objectName="slides")
+        let_style_wait(self)
         self.setStyleSheet("QToolBar { border: none; }")
         self._context, self._plans, self._show = context, plans, show
         self._listed: tuple[object, ...] = ()

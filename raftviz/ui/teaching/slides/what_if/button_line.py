@@ -1,10 +1,11 @@
 """One line of large buttons. Its height never changes, so that the picture above it keeps its size."""
 
 from PySide6.QtCore import QRect, Qt
-from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.theme.stylesheet import let_style_wait
 
 _PADDING, _GAP, _HEIGHT = 1.0, 0.2, 1.45
 """The room around the text of a button and between buttons, and their height, in lines of text."""
@@ -43,6 +44,7 @@ class ButtonLine(QWidget):
         self._parts = parts
         self._placed: dict[QLabel | QPushButton, bool] = {}
         self._points = self.font().pointSizeF()
+        let_style_wait(*parts)
         for part in parts:
             part.setParent(self)
             part.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # The digits of a poll need the focus.
@@ -84,16 +86,22 @@ class ButtonLine(QWidget):
         return {part: self._width(part, scale) for part in self._placed}
 
     def _arrange(self) -> None:
+        if not self.isVisible():
+            return
         fitting = (scale for scale in _SCALES if sum(self._widths(scale).values()) <= self.width())
         scale = next(fitting, _SCALES[-1])
         widths = self._widths(scale)
         sheet = f"QPushButton, QLabel {{ font-size: {scale * self._points}pt; padding: 0; }}"
-        if sheet != self.styleSheet():
-            self.setStyleSheet(sheet)
         x, gap = 0, round(_GAP * self._metrics(scale).height())
         for part, width in widths.items():
+            if sheet != part.styleSheet():  # On the line, it would style the unused parts, too.
+                part.setStyleSheet(sheet)
             part.setGeometry(x, 0, width - gap, self.height())
             x += width
+
+    @guarded
+    def showEvent(self, event: QShowEvent) -> None:  # noqa: ARG002
+        self._arrange()
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:  # noqa: ARG002
