@@ -209,7 +209,7 @@ class MainWindow(WindowParts):
         self.compare.closed.connect(self.canvas.setFocus)
 
     def _add_demo_bar(self) -> None:
-        if self.class_plans.is_presenting:
+        if self.class_plans.is_presenting and self.class_plans.show is None:
             from raftviz.ui.shell.presenter.demo_bar import DemoBar
 
             self.class_plans.changed.disconnect(self._add_demo_bar)

@@ -65,6 +65,23 @@ class AppContext:
         with self.actions.batch(), self.controller.views.batch():
             yield
 
+    @contextmanager
+    def holding_layout(self) -> Iterator[None]:
+        """Resize the parts of the window once for a block. Qt would do so for each widget that appears."""
+        both = self.window.layout(), self.window.centralWidget().layout()
+        layouts = [layout for layout in both if layout and layout.isEnabled()]
+        for layout in layouts:
+            layout.setEnabled(False)
+        try:
+            yield
+        finally:
+            for layout in layouts:
+                layout.setEnabled(True)
+                layout.invalidate()
+            for layout in layouts:
+                layout.activate()
+            self.arrangement.room_changed.emit()
+
     def open_dialog(self, dialog: QDialog) -> None:
         """Show a dialog and delete it after it is closed."""
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)

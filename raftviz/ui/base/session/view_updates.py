@@ -12,6 +12,7 @@ from enum import IntEnum, auto
 class UpdateOrder(IntEnum):
     """The order of the updates after a batch. An update can read the widgets of the earlier ones."""
 
+    SLIDE = auto()
     CAPTION = auto()
     STATE = auto()
     PLAYBACK = auto()

@@ -207,14 +207,16 @@ class PresenterMode(QObject):
             self._own_theme = window.theme
             self.showing = plans.is_presenting = True
             self._hide_private_notes()
-            window.context.controller.refresh()
-            plans.changed.emit()
-            self._show_frame(shown=False)
-            self._wear(PROJECTOR)
-            window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
-            window.canvas.setFocus()
-            self.pen = self.pen or Pen(window)
-            self.screens_filled.emit()
+            with window.context.holding_layout(), window.context.controller.views.batch():
+                window.context.controller.refresh()
+                plans.changed.emit()
+                self._show_frame(shown=False)
+                self._wear(PROJECTOR)
+                window.setWindowState(window.windowState() | Qt.WindowState.WindowFullScreen)
+                window.canvas.setFocus()
+                self.pen = self.pen or Pen(window)
+                self.screens_filled.emit()
+                self.arrange()  # The size of the screen decides the size of a slide's text.
             if plans.show is not None:
                 plans.show.begin_class()
             plans.slide_shown.emit()
@@ -334,15 +336,21 @@ class PresenterMode(QObject):
             self._plans.show.pointer.end()
             self._plans.show.leave_end()
         self._plans.end_talk()
+        context = window.context
+        with window.stage.batch(), context.holding_layout(), context.controller.views.batch():
+            self._restore_window(*self._before)
+
+    def _restore_window(self, state: Qt.WindowState, area: QRect) -> None:
+        window = self._window
         self._close_console()
         self._lessons.audience.set_polling(polling=False, enlarged=False)
         for overlay in (self.blank, self.spotlight, self.note, self.title_card, window.headline):
             overlay.hide()
-        self._show_frame(shown=True)
         window.caption_widget.enlarge(1 / self._reasons)
         self._reasons, self._shown_class = 1.0, None
         self._wear(None)
-        restore(window, *self._before)
+        self._show_frame(shown=True)
+        restore(window, state, area)
         self.showing = self._plans.is_presenting = False
         while self._presented:
             self._presented.pop().has_audience = False

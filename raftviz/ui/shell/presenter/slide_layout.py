@@ -18,6 +18,7 @@ from raftviz.teaching.slides.slide_text import (
 )
 from raftviz.teaching.slides.stop_pages import longest_log
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.session.view_updates import UpdateOrder
 from raftviz.ui.base.theme.fonts import changed_font
 from raftviz.ui.shell.presenter.overlays import TitleCard
 from raftviz.ui.shell.window_parts import WindowParts
@@ -86,12 +87,12 @@ class SlideLayout(QObject):
 
     @guarded
     def _follow(self) -> None:
-        show = self._plans.show
+        show, views = self._plans.show, self._controller.views
         if show and show.is_opening and not show.is_visible:
             # Between two slides, the window must not return to its usual layout.
             self._stage_batch.enter_context(self._window.stage.batch())
-        else:
-            with self._stage_batch.pop_all():
+        elif not views.postpone(self._follow, UpdateOrder.SLIDE):
+            with self._stage_batch.pop_all(), views.batch():
                 self._show_stop()
 
     def _show_stop(self) -> None:
@@ -102,7 +103,9 @@ class SlideLayout(QObject):
         self._show_mark(mark_text(show) if show and self._plans.is_presenting else "")
         if show is None or slide is None or not self._plans.is_presenting:
             text = SlideText(given_caption=stop.sentence if stop else "")
-            self._leave_hall()
+            self._leave_hall(
+                keeps_zoom=bool(show and show.is_only_title and self._plans.is_presenting)
+            )
         else:
             text = slide_text(slide, stop, self._frame_of(slide, stop))
             # A story needs the width below the picture. A copy of the slide keeps the slide's layout.
@@ -158,11 +161,12 @@ class SlideLayout(QObject):
         self._lessons.audience.show_slide_text(text, self._zoom or 1.0)
         window.below_stage.setVisible(text.has_band and not window.canvas.planner.bar_height)
 
-    def _leave_hall(self) -> None:
+    def _leave_hall(self, *, keeps_zoom: bool = False) -> None:
+        """Return to the usual layout. Behind a title, the text stays large for the next slide."""
         if self._zoom is None:
             return
         with self._window.stage.batch():
-            self._set_zoom(None)
+            self._set_zoom(self._zoom if keeps_zoom else None)
             self._window.stage.set_empty_logs(shown=True)
             self._window.stage.set_reserved_room(None)
             self._lessons.audience.show_slide_text(None)

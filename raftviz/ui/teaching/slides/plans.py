@@ -28,7 +28,6 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.missing_font import missing_font_message
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.base.widgets.plain_text import with_full_stop
-from raftviz.ui.stage.widget import Stage
 from raftviz.ui.teaching.slides.slide_history import PlanVersion, SlideHistory
 
 if TYPE_CHECKING:
@@ -137,16 +136,16 @@ class ClassPlans(QObject):
             message = f"Couldn't open the class plan {name}: {_reason(error)}"
             self._context.controller.show_open_failure(with_full_stop(message))
             return
-        with self._context.actions.batch():
-            with self._context.get(Stage).batch():
-                if keeps_run:
-                    self.close()
-                else:
-                    self._activities.begin(Occupation(Activity.CLASS))
-                self._remember(Path(name).absolute(), data)
-                for path in self._own_path():
-                    self._context.preferences.add_recent(str(path))
-                show = self._take(plan, len(plan.slides) - 1 if keeps_run else number)
+        context = self._context
+        with context.actions.batch(), self._activities.switching(), context.holding_layout():
+            if keeps_run:
+                self.close()
+            else:
+                self._activities.begin(Occupation(Activity.CLASS))
+            self._remember(Path(name).absolute(), data)
+            for path in self._own_path():
+                context.preferences.add_recent(str(path))
+            show = self._take(plan, len(plan.slides) - 1 if keeps_run else number)
             if not keeps_run:
                 show.open(number)
         if message := missing_font_message(plan.text):

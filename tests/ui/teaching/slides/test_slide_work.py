@@ -7,7 +7,8 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtCore import QEvent, QObject
+from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import add_bookmark
@@ -46,6 +47,17 @@ title: A talk
 """
 
 Spy = Callable[[object, str], Mock]
+
+
+class _StyleChanges(QObject):
+    def __init__(self, widget: QWidget) -> None:
+        super().__init__(widget)
+        self.count = 0
+        widget.installEventFilter(self)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        self.count += event.type() == QEvent.Type.StyleChange
+        return False
 
 
 @pytest.fixture
@@ -149,3 +161,34 @@ def test_the_list_of_slides_imports_neither_the_editor_nor_pillow() -> None:
     code = "import sys, raftviz.ui.teaching.slides.slide_list; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], text=True).split()
     assert not {"PIL", "raftviz.ui.teaching.slides.editor.dialog"} & {*loaded}
+
+
+def test_presenting_sizes_the_text_of_the_slide_once(talk: Person, spy: Spy) -> None:
+    press(talk, "present")
+    zooms = spy(talk.window.stage, "set_slide_zoom")
+    press(talk, "present")
+    assert zooms.call_count == 1
+
+
+def test_the_text_stays_large_behind_a_title(talk: Person, spy: Spy) -> None:
+    zooms = spy(talk.window.stage, "set_slide_zoom")
+    for number in (3, 1):
+        open_slide(talk, number)
+    assert zooms.call_count == 0
+
+
+def test_presenting_styles_each_widget_once_and_no_hidden_panel(talk: Person) -> None:
+    press(talk, "present")
+    window = talk.window
+    history = window.panels[PanelId.HISTORY].view
+    counters = [_StyleChanges(widget) for widget in (window.canvas, history, window.toolbar)]
+    press(talk, "present")
+    assert [counter.count for counter in counters] == [1, 0, 0]
+
+
+def test_opening_a_class_lays_out_only_its_slide(person: Person, tmp_path: Path, spy: Spy) -> None:
+    (path := tmp_path / "talk.plan.md").write_text(PLAN, encoding="utf-8")
+    person.window.controller.clock = lambda: 0.0  # The slide opens in one step.
+    frames = spy(person.window.canvas, "show_frame")
+    person.window.class_plans.open(str(path))
+    assert frames.call_count == 1
