@@ -92,6 +92,8 @@ class ClientNotes:
             for flight in reversed(self._end.branch[number].flights)
             if flight.cause == number and isinstance(flight.message, ClientResponse)
         }
+        if not sent:
+            return []
         notes = [*map(self.ticket, reversed(sent.values()))]
         torn = [note for note in notes if note.harmed_at < NEVER][:_MOST_TICKETS]
         if len(notes) <= _MOST_TICKETS:

@@ -83,6 +83,8 @@ class DiagramDraft:
         self.scope, self._branch = scope, scope.end.branch
         self._maker = MarkMaker(scope, ticks_each_term=self._ticks_each_term)
         self._lanes = {*shown_servers(scope)}
+        self._diagrams: dict[tuple[int, bool], Diagram] = {}
+        self._moves: dict[int, bool] = {}
         self.seen_with = cache(self._with_secrecy)
         """Returns the draft of the same events for an audience with another secrecy."""
         self._read()
@@ -91,7 +93,7 @@ class DiagramDraft:
     def _numbers(self) -> Sequence[int]:
         """The events to read."""
         scope = self.scope
-        events = range(min(scope.first, scope.past), scope.end.count)
+        events = range(max(min(scope.first, scope.past), scope.unread), scope.end.count)
         if scope.is_page:
             return events
         changing = (at for at in reversed(events) if not kinds_of(self._branch[at]) <= QUIET)
@@ -123,7 +125,13 @@ class DiagramDraft:
 
     def diagram(self, since: int = 0, *, joins_elections: bool = False) -> Diagram:
         """Return the diagram from an event on. Messages that are on their way come from its left edge."""
-        scope, since = self.scope, min(max(since, self.since), self.scope.end.count)
+        key = min(max(since, self.since), self.scope.end.count), joins_elections
+        if key not in self._diagrams:
+            self._diagrams[key] = self._diagram(key[0], joins_elections=joins_elections)
+        return self._diagrams[key]
+
+    def _diagram(self, since: int, *, joins_elections: bool) -> Diagram:
+        scope = self.scope
         marks, arrows = self._joined if joins_elections else (self.marks, self.arrows)
         is_cut = self.since > scope.first or any(
             scope.first <= mark.number < since for mark in marks
@@ -154,6 +162,7 @@ class DiagramDraft:
         if compared is not self._compared:
             self._compared = compared
             vars(self).pop("_joined", None)
+            self._diagrams.clear()
 
     @cached_property
     def _joined(self) -> tuple[list[EventMark], list[MessageArrow]]:
@@ -277,9 +286,11 @@ class DiagramDraft:
         return request.cause if is_new else -1
 
     def _is_move(self, request: Flight) -> bool:
-        record = self._branch[request.cause]
-        is_on_board = self.scope.end.history.network_at(self._branch, request.cause).is_whiteboard
-        return is_on_board and not isinstance(record.event, Delivered | Wrote)
+        if (cause := request.cause) not in self._moves:
+            is_effect = isinstance(self._branch[cause].event, Delivered | Wrote)
+            network_at = self.scope.end.history.network_at
+            self._moves[cause] = not is_effect and network_at(self._branch, cause).is_whiteboard
+        return self._moves[cause]
 
     def _says_something(self, request: Flight) -> bool:
         """Return False for a routine heartbeat, for other entries than the followed one, and for a response."""

@@ -79,7 +79,8 @@ class DrawnEventIndex(BranchIndex):
         kinds = {change.kind for change in changes_of(record)}
         kinds |= {Kind.PRE_ELECTION} if record.has(ASK_PRE_VOTES) else set()
         kind = min(kinds, default=Kind.DETAIL)
-        if is_action or kinds & {Kind.PRE_ELECTION, Kind.REQUEST} or not kinds_of(record) <= QUIET:
+        is_quiet = kinds <= QUIET or kinds_of(record) <= QUIET
+        if is_action or kinds & {Kind.PRE_ELECTION, Kind.REQUEST} or not is_quiet:
             self.changes.add(number)
             self._refusals.clear()
         elif kind in REFUSALS and (record.part, kind) not in self._refusals:

@@ -75,8 +75,9 @@ def with_harm(mark: EventMark, scope: DiagramScope) -> EventMark:
 def with_forbidden(mark: EventMark, scope: DiagramScope) -> EventMark:
     """If Raft forbids a mark's decision, color its words red, or its signs if it has no words."""
     end, number = scope.end, mark.number
-    is_secret = end.secrecy.hides_harm or end.secrecy.hides_explanations or hides_rules(end)
-    if is_secret or not any(map(is_forbidden, end.branch[number].because)):
+    if not any(map(is_forbidden, end.branch[number].because)):
+        return mark
+    if end.secrecy.hides_harm or end.secrecy.hides_explanations or hides_rules(end):
         return mark
     if mark.words:
         notes = (it._replace(harmed_at=number) if it.form == "words" else it for it in mark.notes)

@@ -84,7 +84,8 @@ def word_notes(
     if record.has(DAMAGE):  # The damage need not change anything yet.
         labels[Kind.DISK_REPLACED] = (words_for(DAMAGE).label or "",) * 2
     usual = {kind: label for kind, (label, _) in labels.items()}
-    text, short = _joined(usual.values()), _joined(label for _, label in labels.values())
+    text = _joined(usual.values())
+    short = _joined(label for _, label in labels.values()) if labels else ""
     if number == scope.focus:
         text, short = (
             _joined([*decision_labels(scope, it, shown), it.get(Kind.KNOWN_COMMIT, "")])
@@ -93,7 +94,8 @@ def word_notes(
     unseen = (
         it for it in changes if it.kind in LABELS_WITHOUT_ARROW and scope.filter.excludes(it.source)
     )
-    sender = _joined(change_label(LABELS_WITHOUT_ARROW[it.kind], it, scope.end) for it in unseen)
+    senders = (change_label(LABELS_WITHOUT_ARROW[it.kind], it, scope.end) for it in unseen)
+    sender = _joined(senders) if scope.filter.servers else ""
     if text:
         yield LaneNote("words", text, term if has_result else 0, short=short)
     if sender:
@@ -114,15 +116,15 @@ def _unchecked_conflict(record: Record) -> int:
     event, host = record.event, record.before
     if type(event) is not Delivered or event.waits or not isinstance(host, Host):
         return 0
-    if event.flight.unknown or host.unknown or Kind.REJECTION in kinds_of(record):
-        return 0
     log = host.server.log
+    if not log.snapshot_index or event.flight.unknown or host.unknown:
+        return 0
     conflicts = (
         entry.index
         for entry in entries_of(event.flight.message)
         if entry.index == log.snapshot_index and entry.term != log.snapshot_term
     )
-    return next(conflicts, 0) if host.is_up else 0
+    return next(conflicts, 0) if host.is_up and Kind.REJECTION not in kinds_of(record) else 0
 
 
 def _has_words(change: Change, scope: DiagramScope) -> bool:

@@ -55,6 +55,8 @@ _MARKED = {
     Kind.KNOWN_COMMIT, Kind.COPY, Kind.DELETION, Kind.INSTALL, Kind.SNAPSHOT, Kind.STOP_ASKING, Kind.TERM, Kind.LOST_TERM,
 }  # fmt: skip
 
+_TIMEOUTS = {extensions.ASK_PRE_VOTES.id: Kind.PRE_ELECTION, why.START_ELECTION.id: Kind.ELECTION}
+
 _WITHOUT_OWN_MARK = APPOINTED, DAMAGE, why.STAY_LEADER
 """These reasons get no mark of their own. They label another change, such as a new leader."""
 
@@ -85,7 +87,7 @@ class MarkMaker:
         changes = [change for change in _in_order(record, number) if self._is_marked(change)]
         tiles = [*changed_tiles(scope, before, after, compacts=record.has(why.COMPACT))]
         term = shown_term(after) if self._end.secrecy.shows_terms else 0
-        signs = (*self._signs(changes, tiles, term, response),)
+        signs = (*self._signs(changes, tiles, term, response),) if changes else (*tiles,)
         if (
             signs
             and signs[0].form == "snapshot"
@@ -272,12 +274,8 @@ def _in_order(record: Record, number: int) -> list[Change]:
         changes.sort(key=lambda it: it.kind is Kind.APPEND and it.entries[0].index > commit.value)
     if record.has(extensions.LEAVE_CLUSTER):
         changes.sort(key=lambda change: change.kind is Kind.STEP_DOWN)
-    timeouts = {
-        extensions.ASK_PRE_VOTES.id: Kind.PRE_ELECTION,
-        why.START_ELECTION.id: Kind.ELECTION,
-    }
     return [
-        replace(change, kind=timeouts.get(change.because.reason.id, change.kind))
+        replace(change, kind=_TIMEOUTS.get(change.because.reason.id, change.kind))
         if change.because and change.kind in (Kind.DECISION, Kind.DETAIL)
         else change
         for change in changes

@@ -1,6 +1,7 @@
 """What a diagram consists of. Events are given by their numbers, and lanes by those of their servers."""
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Literal, NamedTuple
 
 import attrs
@@ -68,7 +69,7 @@ class LaneNote(NamedTuple):
     @property
     def shortened(self) -> "LaneNote":
         """The note for a tight diagram."""
-        return self._replace(text=self.short or self.text)
+        return self._replace(text=self.short) if self.short else self
 
 
 @attrs.frozen
@@ -104,7 +105,7 @@ class EventMark:
         """What the mark says about its server."""
         return next((note.text for note in self.notes if note.form == "words"), "")
 
-    @property
+    @cached_property
     def terse(self) -> "EventMark":
         """The mark without its commit tick if it has other signs, and with its words optional."""
         signs = tuple(sign for sign in self.signs if sign.kind is not Kind.KNOWN_COMMIT)
@@ -115,11 +116,13 @@ class EventMark:
         notes = (it._replace(form="hint") if it.form == "words" else it for it in self.notes)
         return attrs.evolve(self, signs=signs or self.signs, notes=tuple(notes))
 
-    @property
+    @cached_property
     def crowded(self) -> "EventMark":
         """A narrower mark: a refusal's reason becomes a note, and a vote's term sign is omitted."""
         reasons = [LaneNote("words", sign.reason) for sign in self.signs if sign.reason]
         implied = {sign.term for sign in self.signs if sign.form == "yes"}
+        if not (reasons or implied):
+            return self
         signs = tuple(
             sign._replace(reason="")
             for sign in self.signs
@@ -237,7 +240,7 @@ class Diagram:
     is_crowded: bool = False
     bars: tuple[ClientBar, ...] = ()
 
-    @property
+    @cached_property
     def crowded(self) -> "Diagram":
         """The diagram with its narrowest marks. Only important events keep their commit ticks."""
         named = {self.scope.focus, *(harm.event for harm in self.scope.harms)}
@@ -247,7 +250,7 @@ class Diagram:
         )
         return attrs.evolve(self, marks=tuple(it.crowded for it in marks), is_crowded=True)
 
-    @property
+    @cached_property
     def spots(self) -> list[Spot]:
         """The places of all marks and of the ends of all arrows, in order."""
         ends = (spot for arrow in self.arrows for spot in (arrow.start, arrow.goal) if spot)

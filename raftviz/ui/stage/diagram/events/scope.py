@@ -155,6 +155,8 @@ class DiagramScope:
     focus_words: str = ""
     fork: int | None = None
     """The number of events that two compared branches share. The line then stands after them."""
+    unread: int = 0
+    """The number of first events that aren't read, because the sheet has no room for them."""
     continues: bool = False
     """Whether a further page follows. It names the messages that are in flight at the ``end``."""
     skipped: tuple[FailedTerms, ...] = ()

@@ -27,7 +27,13 @@ from raftviz.ui.stage.diagram.events.faults import faults_in, link_words
 from raftviz.ui.stage.diagram.events.gaps import gap_mark
 from raftviz.ui.stage.diagram.events.marks import ELECTIONS
 from raftviz.ui.stage.diagram.events.messages import RESPONSES, ended_flight, serves_load
-from raftviz.ui.stage.diagram.events.model import NETWORK, EventMark, LaneNote, MessageArrow
+from raftviz.ui.stage.diagram.events.model import (
+    NETWORK,
+    Diagram,
+    EventMark,
+    LaneNote,
+    MessageArrow,
+)
 from raftviz.ui.stage.diagram.events.scope import FailedTerms
 from raftviz.ui.stage.diagram.events.visibility import shown_kinds
 
@@ -126,7 +132,8 @@ class TimedDraft(DiagramDraft):
     def _silences(self) -> Iterator[EventMark]:
         end, branch = self.scope.end, self.scope.end.branch
         least_us = end.history.settings.election_timeout_us[0]
-        drawn = sorted({number for number, _ in self.diagram().spots})
+        spots = Diagram(self.scope, self.since, {}, (*self.marks,), (*self.arrows,)).spots
+        drawn = sorted({number for number, _ in spots})
         if any(it.events.start < min(drawn, default=end.count) for it in self.scope.skipped):
             drawn.insert(0, self.since - 1)
         for left, right in pairwise((*drawn, end.count)):

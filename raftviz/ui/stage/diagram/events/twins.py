@@ -49,7 +49,7 @@ def mark_content(mark: EventMark) -> object:
 
 
 def _timeless(parts: Iterable[LaneSign | LaneNote]) -> object:
-    return tuple(it._replace(harmed_at=it.harmed_at < NEVER) for it in parts)
+    return tuple(it._replace(harmed_at=0) if it.harmed_at < NEVER else it for it in parts)
 
 
 class Twins:

@@ -36,9 +36,7 @@ _STUB_RUN, _STUB_ANGLE = 1.1, radians(65)
 
 def covers(box: Box, routes: Iterable[Route]) -> bool:
     """Return whether a box lies on one of the routes."""
-    return any(
-        box.meets(*line) for route in routes if route[-1][0] > box.x for line in pairwise(route)
-    )
+    return any(any(map(box.meets, route, route[1:])) for route in routes if route[-1][0] > box.x)
 
 
 def tip_at(sign: Box, y: float, senders: Iterable[float]) -> Point:

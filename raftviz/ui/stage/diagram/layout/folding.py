@@ -90,7 +90,8 @@ def _legible(diagram: Diagram) -> dict[int, int]:
 
 def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool) -> list[Column]:
     """Return the columns of a diagram in which these broadcasts are open, and all others are folded."""
-    opened = {at: end for at, end in _legible(diagram).items() if at in wanted_open}
+    legible = _legible(diagram) if wanted_open else {}
+    opened = {at: end for at, end in legible.items() if at in wanted_open}
     scope, columns, section = diagram.scope, list[Column](), 0
     combs: dict[Spot, Column] = {}  # those that can still grow, by their heads
     last_events: dict[int, Spot] = {}  # for each lane
@@ -193,7 +194,8 @@ def _is_implied(
 
 
 def _shortened(mark: EventMark) -> EventMark:
-    return attrs.evolve(mark, notes=tuple(note.shortened for note in mark.notes))
+    notes = tuple(note.shortened for note in mark.notes)
+    return mark if notes == mark.notes else attrs.evolve(mark, notes=notes)
 
 
 def _needs_token(arrow: MessageArrow, evident: set[Spot], diagram: Diagram) -> bool:

@@ -394,8 +394,9 @@ class Placement:
     def _strays(self, note: Box, placed: PlacedStation) -> bool:
         """Return whether a result's note is nearer to another mark than to the result."""
         x, station = note.at(0.5, 0)[0], placed.station
-        return bool(station.mark and station.mark.is_result) and any(
-            it.box.distances(x, 0)[0] < placed.box.distances(x, 0)[0]
+        distance = placed.box.distances(x, 0)[0]
+        return bool(distance and station.mark and station.mark.is_result) and any(
+            it.box.x - x < distance and x - it.box.x - it.box.w < distance
             for (_, lane), it in self._stations.items()
             if lane == station.spot[1] and it.station.mark
         )

@@ -37,6 +37,7 @@ class DiagramSizes:
     font: int = FONT_PX
     most_growth: float = 1.6
     """Spare room enlarges symbols and text by at most this factor."""
+    _signs: dict[LaneSign, Box] = attrs.field(factory=dict, init=False, eq=False, repr=False)
 
     def words(self, text: str, *, bold: bool = True) -> Box:
         """Return the room for a line of text."""
@@ -66,6 +67,9 @@ class DiagramSizes:
 
     def sign(self, sign: LaneSign) -> Box:
         """Return the room for a sign."""
+        return self._signs.get(sign) or self._signs.setdefault(sign, self._measured(sign))
+
+    def _measured(self, sign: LaneSign) -> Box:
         half = SIGN_HEIGHT * self.font / 2
         if sign.form == "symbol":
             small = _TICK if sign.kind is Kind.KNOWN_COMMIT else _DOT

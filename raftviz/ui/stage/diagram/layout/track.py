@@ -1,8 +1,8 @@
 """Place the columns of one diagram from left to right. A column moves right until its notes have room."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from itertools import pairwise
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import islice, pairwise, starmap
 from math import copysign
 from operator import attrgetter
 
@@ -61,20 +61,17 @@ class PlacedStation:
     """For a branch of a comb, the position of the trunk."""
     routes: dict[int, Route] = attrs.Factory(dict)
     """The lines of the counted responses that end here, by their senders."""
+    box: Box = attrs.field(init=False)
+    """The rectangle around all signs."""
+    out: float = attrs.field(init=False)
+    """Where its requests begin: in the middle of the last sign before the number of a term."""
 
-    @property
-    def box(self) -> Box:
-        """The rectangle around all signs."""
-        first, last = self.signs[0], self.signs[-1]
-        _, y, _, height = max(self.signs, key=attrgetter("h"))
-        return Box(first.x, y, last.x + last.w - first.x, height)
-
-    @property
-    def out(self) -> float:
-        """Where its requests begin: in the middle of the last sign before the number of a term."""
-        mark = self.station.mark
+    def __attrs_post_init__(self) -> None:
+        first, last, mark = self.signs[0], self.signs[-1], self.station.mark
+        _, y, _, height = first if first is last else max(self.signs, key=attrgetter("h"))
+        self.box = Box(first.x, y, last.x + last.w - first.x, height)
         has_term = mark is not None and len(mark.signs) > 1 and mark.signs[-1].form == "term"
-        return self.signs[-2 if has_term else -1].at(0.5, 0)[0]
+        self.out = self.signs[-2 if has_term else -1].at(0.5, 0)[0]
 
 
 def note_places(
@@ -220,16 +217,17 @@ class Track:
     def attempt(self, column: Column, x: float) -> list[PlacedStation] | None:
         """Return a column at a position, or None if an earlier note is in the way."""
         head = self._with_signs(column[0], x)
+        notes = self._notes if column[1:] and not self._is_tight else self._tokens
+        if self.diagram.is_crowded and not self.diagram.scope.is_page:
+            notes = []  # With more room for its tokens, this picture would have to begin later.
+        if notes and any(any(map(trunk.touches, notes)) for trunk in self._departures(head)):
+            return None
         placed = [head]
         for station in column[1:]:
             placed.append(self._with_signs(station, head.out + _BRANCH * self._font))
             placed[-1].trunk = head.out
-        notes = self._notes if column[1:] and not self._is_tight else self._tokens
-        if self.diagram.is_crowded and not self.diagram.scope.is_page:
-            notes = []  # With more room for its tokens, this picture would have to begin later.
-        if any(trunk.touches(note) for trunk in self._departures(head) for note in notes):
-            return None
-        if any(covers(it.box, self._routes) for it in placed) or not self._add_routes(head):
+        routes = [route for route in self._routes if route[-1][0] > head.box.x]
+        if (routes and any(covers(it.box, routes) for it in placed)) or not self._add_routes(head):
             return None
         return placed if all(self._add_notes(placed, station) for station in placed) else None
 
@@ -237,6 +235,8 @@ class Track:
         """Route the counted responses to ``head``. Return False if it must move to the right."""
         if not self._add_stub(head):
             return False
+        if not head.station.counted:
+            return True
         origins = {}
         for lane, arrow in head.station.counted.items():
             is_drawn = arrow.origin >= self.diagram.since
@@ -299,7 +299,7 @@ class Track:
 
     def _with_signs(self, station: Station, x: float) -> PlacedStation:
         signs = station.mark.signs if station.mark else ()
-        y = self._ys.get(station.spot[1], min(self._ys.values()))
+        y = self._ys[lane] if (lane := station.spot[1]) in self._ys else min(self._ys.values())
         if station.mark and station.mark.covered:
             top = y - SIGN_HEIGHT * self._font / 2
             height = max(self._ys.values()) - y + SIGN_HEIGHT * self._font
@@ -329,73 +329,67 @@ class Track:
         self, column: list[PlacedStation], placed: PlacedStation, *, must_stay: bool = False
     ) -> bool:
         """Give each note of a station its leftmost free place. Return False if the column must move on."""
-        station, sizes, font = placed.station, self._sizes, self._font
-        wishes: dict[int | MessageArrow, list[Box]] = {
-            arrow: self._token_places(placed, arrow, sizes.note(token))
-            for arrow, token in station.tokens.items()
-        }
-        if mark := station.mark:
-            tickets = [
-                it for it in mark.notes if it.form == "ticket" and not self.clients.tells(mark, it)
-            ]
-            is_focus = self.diagram.scope.is_focus(*mark.spot)
-            makes_way = tickets and self.diagram.is_crowded and not is_focus
-            for index, note in enumerate(mark.notes):
-                if mark.covered:
-                    # A title bar can replace the ruler.
-                    row = index + 1 if self.diagram.scope.heading.title else index
-                    wishes[index] = [
-                        _gap_place(placed.box, sizes.note(note), row, self._client_rows)
-                    ]
-                elif note.form != "hint" and not self.clients.tells(mark, note):
-                    room = sizes.note(note, bold=is_bold(mark, self.diagram.scope))
-                    places = [*note_places(placed, room, self._ys, font)]
-                    if mark.lane != NETWORK:  # A fault's label prefers the rows outside the lanes.
-                        places.sort()
-                    if makes_way and note.form == "words":
-                        # The words make way, so that the first ticket can stand at the mark.
-                        way = sizes.note(tickets[0]).w / 2
-                        places[:0] = (box.moved(-way, 0) for box in places[:2])
-                    # Further to the left, a single ticket would seem to come before its commit.
-                    first = placed.box.x if tickets == [note] else 0
-                    wishes[index] = [box for box in places if box.at(0.5, 0)[0] >= first]
-        for key, nearest in wishes.items():
+        for key, nearest in self._wishes(placed):
             places = [*nearest, *self._second_row(placed, nearest)]
             own = [
-                box.grown(_GAP * font / 2, 0) for other in column for box in other.notes.values()
+                box.grown(_GAP * self._font / 2, 0) for it in column for box in it.notes.values()
             ]
             own += self._trunk(column) if isinstance(key, int) and not self._is_tight else []
             own += self._notes if must_stay else []
-            free = [
-                box
-                for box in places
-                if not any(map(box.touches, own)) and (box.x >= self._left or not must_stay)
-            ]
-            last = places[-1]
-            if routes := column[0].routes.values():
-                free = [box for box in free if not covers(box.grown(2, 0), routes)]
-                last = last._replace(x=max(last.x, placed.box.x + placed.box.h))
-            free = free or [_after(own, last)]
-            leftmost = min(box.x for box in free)
-            avoids_lines = _is_token(station, key) or not self._is_tight
-            obstacles = *self._notes, *(self._trunks if avoids_lines else ())
-            earlier = [box for box in obstacles if box.x + box.w > leftmost]
-            arrows = [line for line in self._arrows if avoids_lines and line[1][0] > leftmost]
-            clear = (box for box in free if not any(box.meets(*line) for line in arrows))
-            found = next(
-                (
-                    box
-                    for box in clear
-                    if box.x >= self._left
-                    and not any(map(box.touches, earlier))
-                    and not covers(box.grown(2, 0), self._routes)
-                ),
-                None,
-            )
+            routes = column[0].routes.values()
+            avoids_lines = _is_token(placed.station, key) or not self._is_tight
+            clear = self._clear(places, avoids_lines=avoids_lines)
+            found = next(_free(clear, own, routes), None)
+            inside = (box for box in places if box.x >= self._left or not must_stay)
+            if found is None and not any(_free(inside, own, routes)):
+                last = places[-1]
+                if routes:
+                    last = last._replace(x=max(last.x, placed.box.x + placed.box.h))
+                found = next(self._clear([_after(own, last)], avoids_lines=avoids_lines), None)
             if found is None:
                 return False
             placed.notes[key] = found
         return True
+
+    def _wishes(self, placed: PlacedStation) -> Iterator[tuple[int | MessageArrow, list[Box]]]:
+        """Yield the key of each note of a station, and its places, the best first."""
+        sizes, mark, scope = self._sizes, placed.station.mark, self.diagram.scope
+        for arrow, token in placed.station.tokens.items():
+            yield arrow, self._token_places(placed, arrow, sizes.note(token))
+        if not (mark and mark.notes):
+            return
+        tickets = [
+            it for it in mark.notes if it.form == "ticket" and not self.clients.tells(mark, it)
+        ]
+        makes_way = tickets and self.diagram.is_crowded and not scope.is_focus(*mark.spot)
+        for index, note in enumerate(mark.notes):
+            if mark.covered:
+                row = (
+                    index + 1 if scope.heading.title else index
+                )  # A title bar can replace the ruler.
+                yield index, [_gap_place(placed.box, sizes.note(note), row, self._client_rows)]
+            elif note.form != "hint" and not self.clients.tells(mark, note):
+                room = sizes.note(note, bold=is_bold(mark, scope))
+                places = [*note_places(placed, room, self._ys, self._font)]
+                if mark.lane != NETWORK:  # A fault's label prefers the rows outside the lanes.
+                    places.sort()
+                if makes_way and note.form == "words":
+                    # The words make way, so that the first ticket can stand at the mark.
+                    way = sizes.note(tickets[0]).w / 2
+                    places[:0] = (box.moved(-way, 0) for box in places[:2])
+                # Further to the left, a single ticket would seem to come before its commit.
+                first = placed.box.x if tickets == [note] else 0
+                yield index, [box for box in places if box.at(0.5, 0)[0] >= first]
+
+    def _clear(self, places: list[Box], *, avoids_lines: bool) -> Iterator[Box]:
+        """Yield the places at which a note covers nothing of the earlier columns."""
+        leftmost = min(places).x
+        obstacles = *self._notes, *(self._trunks if avoids_lines else ())
+        earlier = [box for box in obstacles if box.x + box.w > leftmost]
+        arrows = [line for line in self._arrows if avoids_lines and line[1][0] > leftmost]
+        routes = [route for route in self._routes if route[-1][0] > leftmost - 2]
+        inside = (box for box in places if box.x >= self._left)
+        return (it for it in _free(inside, earlier, routes) if not any(starmap(it.meets, arrows)))
 
     def _second_row(self, placed: PlacedStation, places: list[Box]) -> Iterator[Box]:
         """In a crowded diagram, yield ``places`` one row further from the lane, if they fit."""
@@ -404,8 +398,9 @@ class Track:
         is_needed = self.diagram.is_crowded and self.diagram.since >= self.diagram.scope.first
         if y is None or not is_needed or self._pitch < _TWO_ROWS * self._font:
             return
-        for box in (it for it in places if abs(it.y - y) < self._pitch / 2):
-            if min(self._ys.values()) < box.y < max(self._ys.values()):
+        top, bottom = min(self._ys.values()), max(self._ys.values())
+        for box in places:
+            if abs(box.y - y) < self._pitch / 2 and top < box.y < bottom:
                 yield box.moved(0, row if box.y > y else -row)
 
     def _token_places(self, placed: PlacedStation, arrow: MessageArrow, room: Box) -> list[Box]:
@@ -419,9 +414,8 @@ class Track:
         sides = {
             self._ys[other] > y for it in (arrow, *shared) for other in it.lanes if other != lane
         }
-        rows = {
-            box.y for box in note_places(placed, room, self._ys, self._font) if (box.y > y) in sides
-        }
+        beside = islice(note_places(placed, room, self._ys, self._font), 2)
+        rows = {box.y for box in beside if (box.y > y) in sides}
         reach = room.w / 2 - 0.6 * self._font
         shifts = (
             (room.w / 2 + self._font,)
@@ -431,7 +425,7 @@ class Track:
             else (0, -reach, reach)
         )
         return [*self._at_sender(placed, arrow, room)] + [
-            room.moved(placed.out + shift, 0)._replace(y=row)
+            Box(room.x + (placed.out + shift), row, room.w, room.h)
             for shift in shifts
             for row in sorted(rows)
         ]
@@ -445,6 +439,13 @@ class Track:
                 box = room.moved(x + shift * self._font + copysign(room.w / 2, shift), row)
                 if not any(map(box.touches, self._taken)):
                     yield box
+
+
+def _free(places: Iterable[Box], taken: list[Box], routes: Collection[Route]) -> Iterator[Box]:
+    """Yield the places that touch none of these boxes and routes."""
+    for box in places:
+        if not (any(map(box.touches, taken)) or (routes and covers(box.grown(2, 0), routes))):
+            yield box
 
 
 def _is_token(station: Station, key: int | MessageArrow) -> bool:
