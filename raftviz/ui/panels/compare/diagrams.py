@@ -7,11 +7,14 @@ from PySide6.QtCore import QTimer, Signal
 
 from raftviz.core.sim.history import Moment
 from raftviz.ui.base.theme.theme import LIGHT
+from raftviz.ui.stage.diagram.events.branches import are_too_long, within_width
+from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
+from raftviz.ui.stage.diagram.layout.fitting import lay_out, needed_width
 from raftviz.ui.stage.diagram.layout.hits import DiagramTarget, found_boxes
 from raftviz.ui.stage.diagram.layout.sheet import DiagramSheet
 from raftviz.ui.stage.diagram.layout.sizes import FONT_PX, DiagramSizes
-from raftviz.ui.stage.diagram.widgets.view import DiagramView
+from raftviz.ui.stage.diagram.widgets.view import WIDER, DiagramView
 
 _HOLD_MS = 500
 """During playback, the diagrams stand still for this time, so that they can be read."""
@@ -66,6 +69,17 @@ class BranchDiagrams(DiagramView):
             self._scroll_to_news(super().sheet)
         return super().sheet
 
+    def _sheet_in(self, width: int, height: float, bar_width: int) -> DiagramSheet:
+        """Return a sheet that begins at the fork if it can, or else one with the latest events."""
+        scopes, sizes, most = self._scopes, self._sizes, WIDER[-1] * width
+        latest = within_width(scopes, width / sizes.font)
+        if latest is scopes or not are_too_long(scopes, most / sizes.font):
+            least = 0 if latest is scopes else needed_width(self._drafts, most, height, sizes)
+            if sheet := self._whole_sheet(width, height, bar_width, least):
+                return sheet
+        drafts = self._drafts if latest is scopes else [*map(DiagramDraft, latest)]
+        return lay_out(drafts, width, height, sizes)
+
     def _scroll_to_news(self, sheet: DiagramSheet | None) -> None:
         """Bring the outlined difference into view, or the latest events during playback."""
         if self._follows_end:
@@ -79,7 +93,7 @@ class BranchDiagrams(DiagramView):
     def _sizes(self) -> DiagramSizes:
         """Enlarged text gives way a little if both outcomes are then visible at once."""
         sizes = super()._sizes
-        lanes = 2 * max((len(draft.scope.end.servers) for draft in self._drafts), default=0)
+        lanes = 2 * max((len(scope.end.servers) for scope in self._scopes), default=0)
         font = int(self.height() / (lanes * _LANE_HEIGHT + _FRAME_HEIGHT))
         helps = max(FONT_PX, _LEAST_SHARE * sizes.font) <= font < sizes.font
         return DiagramSizes(sizes.typeface, font) if helps else sizes

@@ -66,7 +66,8 @@ class RingDisplay(QWidget):
         if before is None or before.state is not frame.state:
             self.planner.show_moment(moment)
         self._renew()
-        if frame.is_still:  # During playback, the next painting does this.
+        is_covered = self.window().isVisible() and not self.isVisible()
+        if frame.is_still and not is_covered:  # Otherwise, the next painting does this.
             self._describe()
 
     def _describe(self) -> None:

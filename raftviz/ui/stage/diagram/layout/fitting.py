@@ -9,6 +9,7 @@ from collections.abc import Callable, Container, Sequence
 from enum import IntEnum, auto
 from functools import cache, partial
 from itertools import permutations, takewhile
+from math import inf
 from typing import Literal
 
 import attrs
@@ -304,6 +305,39 @@ def filled_part(
     return (fit.right - edge) / max(frame.area.at(1, 0)[0] - edge, sizes.font)
 
 
+def _framing(
+    diagrams: Sequence[Diagram], width: float, height: float, only: int | None
+) -> Callable[..., SheetFrame]:
+    """Return ``frame_of`` for these diagrams, which still needs the sizes."""
+    framed = partial(frame_of, diagrams, width, height, only=only)
+    if diagrams[0].scope.continues and not any(diagram.scope.harms for diagram in diagrams):
+        return partial(framed, ends="none")  # The next page begins with the roles and logs.
+    return framed
+
+
+def page_fits(
+    drafts: Sequence[DiagramDraft], width: float, height: float, sizes: DiagramSizes
+) -> bool:
+    """Return whether the sheet of a story's page needs no more than this width."""
+    diagrams = [draft.diagram() for draft in drafts]
+    with_ends = partial(_framing(diagrams, width, height, None), sizes)
+    return _tight_fit(drafts, diagrams, with_ends, sizes, may_cut=False)[1] is not None
+
+
+def needed_width(
+    drafts: Sequence[DiagramDraft], most: float, height: float, sizes: DiagramSizes
+) -> float:
+    """Return about the least width at which two branches are whole, or infinity if it exceeds ``most``."""
+    for draft, compared in permutations(drafts):
+        draft.join_like(compared)
+    diagrams = _begun(drafts, [draft.scope.first for draft in drafts])
+    if _is_cut(diagrams):
+        return inf
+    frame = frame_of(diagrams, most, height, sizes, None, ends="none")
+    fit = _Fitter(frame.panels, sizes).fit(diagrams, _Form.CROWDED)
+    return fit.right if fit else inf
+
+
 def lay_out(
     drafts: Sequence[DiagramDraft],
     width: float,
@@ -324,9 +358,7 @@ def lay_out(
     for draft, compared in permutations(drafts) if are_branches else ():
         draft.join_like(compared)
     diagrams = [draft.diagram() for draft in drafts]
-    framed = partial(frame_of, diagrams, width, height, only=only)
-    if drafts[0].scope.continues and not any(draft.scope.harms for draft in drafts):
-        framed = partial(framed, ends="none")  # The next page begins with the roles and logs.
+    framed = _framing(diagrams, width, height, only)
     with_ends = partial(framed, sizes)
     if isinstance(drafts[0], AnswerDraft):
         sizes = attrs.evolve(sizes, most_growth=min(sizes.most_growth, _ANSWER_GROWTH))

@@ -141,6 +141,12 @@ def frame_of(
     return attrs.evolve(frame, height=max(frame.height, listed), roomy_height=roomy)
 
 
+def least_height(scopes: Sequence[DiagramScope], width: float, sizes: DiagramSizes) -> float:
+    """Return the height that the diagrams of these scopes need even without events."""
+    empty = [Diagram(scope, scope.end.count, {}, (), ()) for scope in scopes]
+    return frame_of(empty, width, 0, sizes, None, ends="none").height
+
+
 def _roll_column(
     scope: DiagramScope,
     lanes: list[int],

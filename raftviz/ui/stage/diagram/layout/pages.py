@@ -33,7 +33,7 @@ from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.drawn_events import DrawnEvent, DrawnEventIndex
 from raftviz.ui.stage.diagram.events.scope import DiagramScope, FailedTerms
-from raftviz.ui.stage.diagram.layout.fitting import filled_part, lay_out
+from raftviz.ui.stage.diagram.layout.fitting import filled_part, page_fits
 from raftviz.ui.stage.diagram.layout.sizes import DiagramSizes
 
 # These lengths are multiples of the text size.
@@ -52,7 +52,10 @@ _FULL = 0.9
 """A page that's still too full after a cut aims at this part of its room."""
 
 _FIRST_CHECK, _NEXT_CHECK = 0.4, 0.6
-"""A page is measured at this part of its estimated room, and again after this part of the room that's left."""
+"""A page is measured at this part of its estimated room, and again after this part of the room that's left.
+
+A roomy page can shorten its labels, so it's first measured when it's as full as an earlier page.
+"""
 
 _LEAST_STEP = 0.08
 """A page grows by at least this part between two measurements."""
@@ -92,12 +95,15 @@ class _Cutter:
         self._finished: list[DiagramPage] = []
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
-        self._capacities: list[float] = []
-        """For each measured page, the estimated width of the events that safely fit."""
+        self._is_roomy = is_roomy
+        self._rooms: list[float] = []
+        """For each measured page, the estimated width of the events that fit."""
         self._drawn: list[DrawnEvent] = []
         """The drawn events of the last page. A gap counts as one."""
         self._used, self._limit = 0.0, self._first_limit()
         """The estimated width of the last page, and the width at which it's measured or cut."""
+        self._fitting = 0
+        """The last page is known to fit up to this event."""
         self._skipped: tuple[FailedTerms, ...] = ()
         self._rounds: list[int] = []
         """The timeouts since which only elections have failed."""
@@ -107,8 +113,8 @@ class _Cutter:
     def _first_limit(self) -> float:
         room = max(self.room - (_STARTS if self._finished else 0), _LEAST_ROOM)
         if len(self._finished) < _MEASURED:
-            return _FIRST_CHECK * room
-        return min([room, *self._capacities])
+            return min(self._rooms) if self._is_roomy and self._rooms else _FIRST_CHECK * room
+        return min([room, *(_SAFE_SHARE * it for it in self._rooms)])
 
     def pages(self, count: int, measure: _Measure) -> list[DiagramPage]:
         """Return the pages of the first ``count`` events."""
@@ -143,7 +149,7 @@ class _Cutter:
 
     def _set(self, drawn: list[DrawnEvent], skipped: tuple[FailedTerms, ...]) -> None:
         """Replace the content of the last page."""
-        self._drawn, self._skipped, self._used = drawn, skipped, _width(drawn)
+        self._drawn, self._skipped, self._used, self._fitting = drawn, skipped, _width(drawn), 0
         now = self._events[self._read - 1].number if self._read else -1
         self._states.append((max(now, self._states[-1][0]), len(self._finished), skipped))
 
@@ -173,6 +179,7 @@ class _Cutter:
         """Measure the last page. End it if it's too full, or else decide when to measure it again."""
         filled = measure(self._page_until(self._drawn[-1].number + 1))
         if filled <= 1:
+            self._fitting = self._drawn[-1].number + 1
             step = _NEXT_CHECK * (1 / max(filled, 1 / 3) - 1)
             self._limit = self._used * (1 + max(step, _LEAST_STEP))
             return
@@ -180,10 +187,11 @@ class _Cutter:
         while True:
             room = max(room, _LEAST_CUT)
             place, stop = _cut(self._drawn, room)
-            if place == 1 or room == _LEAST_CUT or (filled := measure(self._page_until(stop))) <= 1:
+            is_settled = place == 1 or room == _LEAST_CUT or stop <= self._fitting
+            if is_settled or (filled := measure(self._page_until(stop))) <= 1:
                 break
             room = _FULL * _width(self._drawn[:place]) / filled
-        self._capacities.append(_SAFE_SHARE * room)
+        self._rooms.append(room)
         self._finish(place, stop)
 
     def _page_until(self, stop: int) -> DiagramPage:
@@ -295,7 +303,7 @@ def story_pages(
         return [_of_sentences(scope, told, is_last=told.stop == sentences) for scope in scopes]
 
     def is_too_long(told: range) -> bool:
-        return lay_out([*map(draft_of, page(told))], width, height, sizes).width > width
+        return not page_fits([*map(draft_of, page(told))], width, height, sizes)
 
     pages, first = [], 0
     while first < sentences:

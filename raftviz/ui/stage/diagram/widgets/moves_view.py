@@ -101,7 +101,7 @@ class MovesView(DiagramView):
             if not isinstance(scope, DiagramScope):
                 end, violations = scope
                 scope = fitting_moves(end, violations, *room, self.first)
-            goes_on = any(draft.scope.end.branch is scope.end.branch for draft in self._drafts)
+            goes_on = any(shown.end.branch is scope.end.branch for shown in self._scopes)
             self.show_scopes([scope])
             self._selected_key = key if goes_on else None
         return super().sheet

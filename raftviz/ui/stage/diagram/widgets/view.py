@@ -39,7 +39,7 @@ from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.fitting import lay_out
-from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT
+from raftviz.ui.stage.diagram.layout.frame import FOOT_HEIGHT, least_height
 from raftviz.ui.stage.diagram.layout.hits import (
     DiagramTarget,
     flight_of,
@@ -59,7 +59,8 @@ TOO_NARROW = "Make this area wider to see the diagram."
 # These lengths are multiples of the text size.
 _LINE_HEIGHT, _LONG_REASON = 1.25, 95
 
-_WIDER = 1.5, 3
+WIDER = 1.5, 3
+"""A sheet that scrolls sideways is wider than its widget by one of these factors."""
 
 _Key = Qt.Key
 _STEPS: dict[int, int] = {_Key.Key_Down: 1, _Key.Key_Right: 1, _Key.Key_Up: -1, _Key.Key_Left: -1}
@@ -101,7 +102,8 @@ class DiagramView(QWidget):
         self._buttons: ExportButtons | None = None
         self.earlier_sections = 0
         """The number of sentences on earlier pages of a story."""
-        self._drafts: list[DiagramDraft] = []
+        self._scopes: list[DiagramScope] = []
+        self._read_drafts: list[DiagramDraft] = []
         self._present: Moment | None = None
         self._only: int | None = None
         self._sheet: DiagramSheet | None = None
@@ -127,8 +129,8 @@ class DiagramView(QWidget):
     def show_scopes(self, scopes: Sequence[DiagramScope], present: Moment | None = None) -> None:
         """Show the diagrams of one or two scopes. If only ``present`` changes, the diagram grows and nothing moves."""
         self._present = present
-        if [*scopes] != [draft.scope for draft in self._drafts]:
-            self._drafts, self._sheet = [*map(draft_of, scopes)], None
+        if [*scopes] != self._scopes:
+            self._scopes, self._read_drafts, self._sheet = [*scopes], [], None
             self._bar.hide()
             self.select(None)
         self.update()
@@ -196,11 +198,31 @@ class DiagramView(QWidget):
     @property
     def sheet(self) -> DiagramSheet | None:
         """The diagrams in the widget's present size, or None if it has none."""
-        room = self.width(), self.height(), self._sizes
-        if self._drafts and (self._sheet is None or room != self._laid_out_for):
-            self._laid_out_for = room
+        if self._needs_layout:
             self._lay_out()
         return self._sheet
+
+    @property
+    def fits(self) -> bool:
+        """Whether the diagrams are whole without scrolling. This tries no cut or wider sheet."""
+        if self._needs_layout:
+            if self._is_too_low:
+                return False
+            sheet = lay_out(self._drafts, *self.room, self._only, may_cut=False)
+            if not sheet.is_whole or round(_lanes_end(sheet) - self._row_top) > 0:
+                return False
+            self._show_sheet(sheet, self.width())
+        return bool(self._sheet and self._sheet.is_whole and not self.scrolls)
+
+    @property
+    def _needs_layout(self) -> bool:
+        room = self.width(), self.height(), self._sizes
+        return bool(self._scopes) and (self._sheet is None or room != self._laid_out_for)
+
+    @property
+    def _drafts(self) -> list[DiagramDraft]:
+        self._read_drafts = self._read_drafts or [*map(draft_of, self._scopes)]
+        return self._read_drafts
 
     @property
     def scrolls(self) -> bool:
@@ -233,20 +255,33 @@ class DiagramView(QWidget):
         return min(sheet.height, self._row_top) if sheet and sheet.panels else 0
 
     def _lay_out(self) -> None:
-        sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
-        width = self.width()
-        self._sheet = self._sheet_in(width, height, bar_width)
-        if round(_lanes_end(self._sheet) - height) > 0:
+        width, height, bar_width = self.width(), self._row_top, self._bar.sizeHint().width()
+        sheet = None if self._is_too_low else self._sheet_in(width, height, bar_width)
+        if sheet is None or round(_lanes_end(sheet) - height) > 0:
             width -= bar_width
-            self._sheet = self._sheet_in(width, height, bar_width)
-        excess = round(_lanes_end(self._sheet) - height)
+            sheet = self._sheet_in(width, height, bar_width)
+        self._show_sheet(sheet, width)
+
+    def _show_sheet(self, sheet: DiagramSheet, width: int) -> None:
+        """Take a sheet, and set the scroll bars for the ``width`` that is visible of it."""
+        sizes, height, bar_width = self._sizes, self._row_top, self._bar.sizeHint().width()
+        self._sheet, self._laid_out_for = sheet, (self.width(), self.height(), sizes)
+        excess = round(_lanes_end(sheet) - height)
         self._bar.setGeometry(self.width() - bar_width, 0, bar_width, int(height))
         set_scroll_range(self._bar, height, sizes.font, max(0, excess))
         self._bar.setVisible(excess > 0)
-        excess, bar = round(self._sheet.width - width), self._side_bar
+        excess, bar = round(sheet.width - width), self._side_bar
         bar.setGeometry(0, int(height - bar_width), width, bar.sizeHint().height())
         set_scroll_range(bar, width, sizes.font, excess)
         bar.setVisible(excess > 0)
+
+    @property
+    def _is_too_low(self) -> bool:
+        """Whether the lanes are sure to need the scroll bar, so that the full width isn't worth a try."""
+        if self._only is not None or self._scopes[0].cited:
+            return False
+        least = least_height(self._scopes, WIDER[-1] * self.width(), self._sizes)
+        return round(least - FOOT_HEIGHT * self._sizes.font - self._row_top) > 0
 
     def _sheet_in(self, width: int, height: float, bar_width: int) -> DiagramSheet:
         """Return the sheet for this size, or a wider sheet that scrolls sideways.
@@ -254,14 +289,20 @@ class DiagramView(QWidget):
         A comparison or a *Why?* answer gets a wider sheet, so that its fork or first cause is not
         cut off.
         """
-        scope, fit = self._drafts[0].scope, partial(lay_out, self._drafts, only=self._only)
-        if (scope.other.end and scope.story.stops) or scope.cited or scope.fork is not None:
-            plain = attrs.evolve(self._sizes, most_growth=1)
-            wider = ((factor * width, height - bar_width, plain) for factor in _WIDER)
-            for room in ((width, height, self._sizes), *wider):
-                if (sheet := fit(*room, may_cut=False)).is_whole:
-                    return sheet
-        return fit(width, height, self._sizes)
+        scope = self._scopes[0]
+        needs_start = (scope.other.end and scope.story.stops) or scope.cited
+        whole = self._whole_sheet(width, height, bar_width) if needs_start else None
+        return whole or lay_out(self._drafts, width, height, self._sizes, self._only)
+
+    def _whole_sheet(
+        self, width: int, height: float, bar_width: int, least_width: float = 0
+    ) -> DiagramSheet | None:
+        """Return the narrowest sheet that has all events, or None if they need too much room."""
+        plain = attrs.evolve(self._sizes, most_growth=1)
+        wider = ((factor * width, height - bar_width, plain) for factor in WIDER)
+        rooms = (it for it in ((width, height, self._sizes), *wider) if it[0] >= least_width)
+        sheets = (lay_out(self._drafts, *room, self._only, may_cut=False) for room in rooms)
+        return next((sheet for sheet in sheets if sheet.is_whole), None)
 
     @property
     def _offset(self) -> QPointF:
