@@ -101,6 +101,11 @@ class Phrase(msgspec.Struct, frozen=True, gc=False):
         return named
 
     @property
+    def addresses(self) -> set[int]:
+        """The servers and clients that the phrase names."""
+        return self._named("address") - {0}
+
+    @property
     def servers(self) -> set[int]:
         """The servers that the phrase names."""
         return {address for address in self._named("address") if address > 0}

@@ -241,8 +241,8 @@ def _joins(
         return True
     if not _RESULTS.isdisjoint(kinds_of(following.record)) and _has_retry(previous, moment):
         return False
-    decision = moment.branch[record.cause] if ends_short_write(record, moment) else record
-    return _RESULTS.isdisjoint(kinds_of(record) | kinds_of(decision))
+    decision = kinds_of(moment.branch[record.cause]) if ends_short_write(record, moment) else ()
+    return _RESULTS.isdisjoint(kinds_of(record).union(decision))
 
 
 def _has_retry(last: _WaveEvent, moment: Moment) -> bool:

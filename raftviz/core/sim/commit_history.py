@@ -11,7 +11,7 @@ same index. Then both entries are committed.
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable
-from functools import partial
+from functools import cached_property, partial
 from operator import attrgetter
 
 import attrs
@@ -161,7 +161,7 @@ class Committed:
                 self.logs.append((commits, known))
                 self.last_index = max(self.last_index, commits[known - 1].index)
 
-    @property
+    @cached_property
     def log(self) -> CommittedLog:
         """All committed entries, as a plain value."""
         return self.history.log_of(self)

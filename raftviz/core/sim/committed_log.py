@@ -8,7 +8,7 @@ import msgspec
 from raftviz.raft.log import Entry, Log
 
 
-class CommittedLog(msgspec.Struct, frozen=True, gc=False):
+class CommittedLog(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """The entries that are committed at one time. It knows nothing of later commits.
 
     Usually, one of the ``parts`` has all entries. Another part follows entries that a recording lacks.

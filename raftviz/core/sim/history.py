@@ -750,7 +750,8 @@ def _parts_after(parts: _Parts, branch: Branch, count: int) -> _Parts:
     return hosts, clients, network, flying
 
 
-@attrs.frozen
+# With slots, a cached property needs ``__getattr__``, which slows down the access to every field.
+@attrs.frozen(slots=False)
 class Moment:
     """A point in the history: a number of events in a branch, and a simulated time.
 
@@ -812,7 +813,7 @@ class Moment:
         """The time up to which events can be shown, or ``NEVER``."""
         return max(self.time_us, self.secrecy.known_us)
 
-    @property
+    @cached_property
     def state(self) -> State:
         """The complete state at this moment."""
         return self.history.state_at(self.branch, self.count, self.time_us)
@@ -837,7 +838,7 @@ class Moment:
         """The names of the deliberate bugs in Raft that are enabled at this moment, on any server."""
         return self.network.all_variants
 
-    @property
+    @cached_property
     def network(self) -> Network:
         """The network at this moment, with the settings that actions have changed."""
         return self.history.network_at(self.branch, self.count)
@@ -864,7 +865,7 @@ class Moment:
         hides_rules = history.is_bug_hunt or history.hides_right_answers or history.hidden_variants
         return self.secrecy.hides_anything or bool(hides_rules)
 
-    @property
+    @cached_property
     def committed(self) -> Committed:
         """The log entries that are committed at this moment."""
         return self.branch.committed(self.count)

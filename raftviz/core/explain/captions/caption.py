@@ -121,10 +121,11 @@ def wave_caption(wave: Wave, violations: Sequence[Violation]) -> Caption:
     is_harm = is_violating or blamed_event(end) is not None
     explained = end if is_harm else moment_after(end, told.events[-1] + 1)
     caption = _told_wave(told, explained, wave, violations)
-    if caption.subject.is_outlined and blamed_event(explained) is None:
-        caption = attrs.evolve(caption, subject=replace(caption.subject, wave=wave.main_numbers))
     losses = tuple(number for number in wave.numbers if isinstance(end.branch[number].event, Lost))
-    return attrs.evolve(caption, subject=replace(caption.subject, losses=losses), wave=wave)
+    subject = replace(caption.subject, losses=losses)
+    if subject.is_outlined and blamed_event(explained) is None:
+        subject = replace(subject, wave=wave.main_numbers)
+    return Caption(caption.headline, subject, caption.explained, wave)
 
 
 def _told_wave(
@@ -151,7 +152,7 @@ def _told_wave(
             phrase = paragraph(told.phrase, caption.phrase)
             told = attrs.evolve(told, phrase=phrase, section=argument.section, argument=argument)
             return Caption(told, replace(caption.subject, number=explained.count - 1), explained)
-    actors = sorted(parts & (told.phrase.servers | told.phrase.clients))
+    actors = sorted(parts & told.phrase.addresses)
     indexes = {index for first in told.phrase.items[:1] for index in first.entries}
     servers = (actor for actor in actors if actor > 0 and indexes)
     logs = (shown_log(end.history.host_at(end.branch, server, end.count)) for server in servers)
@@ -396,7 +397,7 @@ def _from_given_caption(
     phrase = told.phrase
     has_names = any(part.mention for part in phrase.walk())
     if has_names:
-        if not {*subject.actors} <= phrase.servers | phrase.clients:
+        if not {*subject.actors} <= phrase.addresses:
             subject = NO_SUBJECT
         entries = tuple(entry for entry in subject.entries if entry.index in phrase.entries)
         subject = replace(subject, entries=entries)
@@ -412,7 +413,7 @@ def only_named(caption: Caption) -> SentenceSubject:
     subject, phrase = caption.subject, caption.phrase
     if subject.argument or (caption.explained and blamed_event(caption.explained) is not None):
         return subject
-    if not {*subject.actors} <= phrase.servers | phrase.clients:
+    if not {*subject.actors} <= phrase.addresses:
         # A sentence about a response can name only its sender.
         names_other = len(phrase.servers) == 1 and min(subject.actors) > 0
         subject = replace(subject, actors=(*phrase.servers,)) if names_other else subject.unmarked()
@@ -425,7 +426,7 @@ def _with_named(caption: Caption, moment: Moment) -> SentenceSubject:
     if secrecy.hides_marks or subject.argument:
         return subject
     present = moment.state.hosts.keys() | moment.state.clients.keys()
-    named = ((phrase.servers | phrase.clients) & present) - secrecy.unmarked_servers
+    named = (phrase.addresses & present) - secrecy.unmarked_servers
     actors = tuple(dict.fromkeys((*subject.actors, *sorted(named))))
     entries, copies = [*subject.entries], list[tuple[int, int]]()
     for index in sorted(phrase.entries):

@@ -278,7 +278,7 @@ class ChangeText:
                 named = distinct_entries_words(
                     change.server.log.slice_with_compacted(index, index), change.term
                 )
-                voting = moment.history.settings.cluster.configuration_of(change.server)
+                voting = moment.history.cluster.configuration_of(change.server)
                 wording = usual if voting.has_vote(change.source) else words.UNCOUNTED_COPY
                 return wording, {"entries": named or say("{index:entry}", index=index)}
             case kind if kind in SAVES:

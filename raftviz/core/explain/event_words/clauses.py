@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise, starmap
 
 import attrs
+import msgspec
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import Change
@@ -28,8 +29,7 @@ from raftviz.raft.sentences import (
 _FORMS = {"it": "it|they|you", "its": "its|their|your", "s": "|s|"}
 
 
-@attrs.frozen
-class EventClause:
+class EventClause(msgspec.Struct, frozen=True):
     """A template about the servers ``who``, with its values and the ``changes`` that it tells.
 
     ``{me}`` names the servers. ``{it}``, ``{its}`` and the ``{s}`` of a noun agree with them. So does a verb
@@ -38,7 +38,7 @@ class EventClause:
 
     who: tuple[Address, ...]
     template: str
-    values: Mapping[str, object] = attrs.Factory(dict)
+    values: Mapping[str, object] = {}
     changes: tuple[Change, ...] = ()
     events: tuple[int, ...] = ()
     """In a wave, the numbers of the events that the clause tells."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import islice
 
-import attrs
+from msgspec.structs import replace
 
 from raftviz.core.changes.change import Change
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -33,7 +33,7 @@ def sent_clauses(moment: Moment) -> Iterator[EventClause]:
             heartbeats += [] if carries_data(request) else [flight]
         elif record.has(why.SEND_HEARTBEAT) and _was_sent_before(flight, moment):
             resend = Change(Kind.RESEND, moment.count - 1, record, (record.part,))
-            yield attrs.evolve(retry_clause(flight, moment), changes=(resend,))
+            yield replace(retry_clause(flight, moment), changes=(resend,))
         elif isinstance(request, InstallSnapshotRequest):
             template = "{sender} no longer had the entries {me} needed, so it sent its snapshot"
             yield _sent(template, flight, moment)

@@ -6,7 +6,6 @@ Servers share a clause if they have done the same. A reason without a wording ke
 
 from collections.abc import Iterator
 
-import attrs
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import INTERRUPTIONS, NEW_ROLES, REVEALING, SAVES, Change
@@ -101,12 +100,12 @@ def headline_events(wave: Wave) -> tuple[int, ...]:
 def wave_clauses(wave: Wave) -> list[EventClause]:
     """Return the most important clause about a wave, and then all others."""
     clauses = shared(
-        attrs.evolve(clause, events=(number,))
+        replace(clause, events=(number,))
         for number in wave.numbers
         for clause in _of_event(number, wave)
     )
-    if not clauses:
-        return []
+    if not clauses[1:]:
+        return clauses
     main = min(clauses, key=lambda clause: (_is_aside(clause, wave), _rank(clause)))
     # A remark refers to the previous sentence, so no other event may come in between.
     return sorted(
@@ -121,6 +120,8 @@ def _is_aside(clause: EventClause, wave: Wave) -> bool:
 def _main_clauses(wave: Wave) -> list[EventClause]:
     """Return ``wave_clauses`` without side effects and routine."""
     clauses, best = wave_clauses(wave), dict[int, tuple[str, ...]]()
+    if not clauses[1:]:
+        return clauses
     for clause in sorted(clauses, key=_rank):
         for number in clause.events:
             record = wave.end.branch[number]

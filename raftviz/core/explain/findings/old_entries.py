@@ -12,7 +12,7 @@ def overwritable_index(moment: Moment, leader: Server) -> int:
 
     Unlike ``core.analysis.fates``, this is fast enough for every event. But 0 doesn't prove that an entry is safe.
     """
-    log, cluster = leader.log, moment.history.settings.cluster
+    log, cluster = leader.log, moment.history.cluster
     first = max(moment.committed.last_index_in(log), log.snapshot_index) + 1
     is_waiting = log.term_at(first) not in (None, leader.current_term)
     if not is_waiting or moment.variants or not guarantees_hold(moment):

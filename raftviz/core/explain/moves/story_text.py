@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-import attrs
 from msgspec.structs import replace
 
 from raftviz.core.changes.change import Change
@@ -272,7 +271,7 @@ class _StoryTeller:
                 yield self._told(change, words.NEW_MEMBERS, members=members)
             case Kind.COPY:
                 copied = self._told(change, followers=voice.names(*change.servers))
-                yield attrs.evolve(copied, who=(change.source,))
+                yield replace(copied, who=(change.source,))
             case Kind.DELETION:
                 yield from self._deletion(change)
             case Kind.COMMIT | Kind.KNOWN_COMMIT if "commits" not in self._after.secrecy.untaught:
