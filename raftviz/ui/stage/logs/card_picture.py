@@ -1,5 +1,6 @@
 """One picture of the cards, in which motions look up pieces by their identity."""
 
+from collections import defaultdict
 from collections.abc import Collection
 from functools import cached_property
 
@@ -20,7 +21,7 @@ _SURROUNDING = CardLook, OutlineLook, AnswerLook
 """These looks lie around other pieces, so they're in nobody's way."""
 
 
-@attrs.frozen(eq=False)
+@attrs.frozen(eq=False, slots=False)
 class CardPicture:
     """The pieces of the cards, in the order in which they're painted."""
 
@@ -33,17 +34,24 @@ class CardPicture:
         """The pieces that have an identity."""
         return {piece.id: piece for piece in self.pieces if piece.id}
 
+    @cached_property
+    def _by_owner(self) -> dict[int, dict[PieceId, Piece]]:
+        owned: dict[int, dict[PieceId, Piece]] = defaultdict(dict)
+        for name, piece in self.by_id.items():
+            owned[name.owner][name] = piece
+        return owned
+
     def of(self, owner: int, *kinds: str) -> dict[PieceId, Piece]:
         """Return a server's pieces of some kinds. Those above the cards belong to 0."""
-        every = self.by_id.items()
-        return {name: piece for name, piece in every if name.owner == owner and name.kind in kinds}
+        return {name: piece for name, piece in self._by_owner[owner].items() if name.kind in kinds}
 
     def in_line_with(self, other: "CardPicture", server: int) -> "CardPicture":
-        """Return only a server's card, at the height that it has in another picture."""
+        """Return a picture in which a server's card has the height that it has in another picture."""
         down = other.by_id[head_of(server)].box.y - self.by_id[head_of(server)].box.y
-        own = [piece for name, piece in self.by_id.items() if name.owner == server]
-        pieces = [replace(piece, box=piece.box.moved(0, down)) for piece in own] if down else own
-        return attrs.evolve(self, pieces=pieces)
+        if not down:
+            return self
+        own = self._by_owner[server].values()
+        return attrs.evolve(self, pieces=[replace(it, box=it.box.moved(0, down)) for it in own])
 
     def cell(self, server: int, index: int) -> Box | None:
         """Return the place of a server's tile, even an empty one, or None if it's folded."""

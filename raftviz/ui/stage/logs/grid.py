@@ -158,7 +158,7 @@ class LogsRoom(NamedTuple):
         return self.has_buttons and not self.has_bar
 
 
-class RowShape(msgspec.Struct, frozen=True, gc=False):
+class RowShape(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """What all rows have in common: their columns, the height of tiles, and the text sizes."""
 
     columns: tuple[Column, ...]
@@ -226,7 +226,7 @@ class RowPlaces(msgspec.Struct, frozen=True, gc=False):
         return self.band <= self.line
 
 
-class LogGrid(msgspec.Struct, frozen=True, gc=False):
+class LogGrid(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """The positions of rows and columns, in pixels.
 
     While the user scrolls, ``column_count`` indexes have a column.

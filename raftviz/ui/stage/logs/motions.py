@@ -50,11 +50,11 @@ def card_motions(old: CardPicture, new: CardPicture, cues: Sequence[Cue]) -> Ite
 
 def _headings(old: CardPicture, new: CardPicture) -> Iterator[Motion]:
     """Let the band grow, and new tickets pop up."""
+    before = old.by_id
     for name, piece in new.by_id.items():
-        earlier = old.by_id.get(name)
-        if name.kind.startswith("promise") and earlier is None:
+        if name not in before and name.kind.startswith("promise"):
             yield Motion((name,), (Actor(name, gestures.POP),))
-        elif name.kind == "band" and (earlier is None or earlier.box.w < piece.box.w):
+        elif name.kind == "band" and (name not in before or before[name].box.w < piece.box.w):
             yield _grown(old, new, name)
 
 

@@ -327,7 +327,7 @@ class Piece(msgspec.Struct, frozen=True, gc=False):
     """What the piece is, if it can move. A row's parts leave the owner open, because equal rows share them."""
 
 
-class ScenePart(msgspec.Struct, frozen=True, gc=False):
+class ScenePart(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """The pieces that ``arrange`` yields for these ``arguments``."""
 
     arrange: Callable[..., Iterable[Piece]]

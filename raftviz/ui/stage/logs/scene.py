@@ -6,6 +6,7 @@ one need not be arranged again. A tile is in its row exactly while its entry is 
 
 from collections.abc import Container, Iterable
 from functools import lru_cache
+from itertools import chain
 
 import msgspec
 from msgspec.structs import replace
@@ -25,8 +26,10 @@ from raftviz.ui.stage.logs.pieces import (
 )
 from raftviz.ui.stage.logs.row_pieces import beside_tiles, body_pieces
 from raftviz.ui.stage.logs.shelves import shelf_pieces
-from raftviz.ui.stage.logs.tile_marks import tile_marks
+from raftviz.ui.stage.logs.tile_marks import TileMarks, tile_marks
+from raftviz.ui.stage.model.cards.focus import Deletion
 from raftviz.ui.stage.model.cards.heads import RowHead
+from raftviz.ui.stage.model.cards.state_machines import MachineView
 from raftviz.ui.stage.model.cards.table import LogRow, LogsTable
 from raftviz.ui.stage.motion.piece_id import PieceId
 
@@ -48,50 +51,30 @@ class LogsScene(msgspec.Struct, frozen=True, gc=False):
     rows: list[SceneRow]
 
 
+class _Shared(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
+    """What a card depends on besides its row: the ``crowded`` heads, the ``longest`` name, and the ``fullest`` machine."""
+
+    grid: LogGrid
+    crowded: tuple[RowHead, ...]
+    longest: str
+    fullest: MachineView | None
+    time_us: float
+
+
 def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     """Return the parts of the picture. Their number depends only on the number of visible rows."""
-    shape, places, rows = grid.shape, grid.places, []
-    marks, box = tile_marks(table), grid.head(0)._replace(y=0)
-    border = grid.card(0)._replace(y=-places.padding - places.title)
+    marks, wide, focus = tile_marks(table), grid.head(0).w, table.focus
     fullest = table.fullest_machine
     if fullest and not fullest.values[0].seat:
         fullest = None
-    crowded = tuple([row.head for row in table.rows if _is_crowded(row.head, shape.small, box.w)])
-    longest = max([row.head.name for row in table.rows if row.head.form], key=len, default="")
-    for at in places.visible:
+    heads = [row.head for row in table.rows]
+    crowded = tuple([head for head in heads if _is_crowded(head, grid.shape.small, wide)])
+    longest = max([head.name for head in heads if head.form], key=len, default="")
+    shared, rows = _Shared(grid, crowded, longest, fullest, table.time_us), []
+    deletions = {deletion.server: deletion for deletion in reversed(focus.deletions)}
+    for at in grid.places.visible:
         row = table.rows[at]
-        term, is_excluded = row.head.term if row.head.is_leader else 0, bool(row.head.exclusion)
-        card = CardLook(term, row.head.is_crashed, row.head.side, is_excluded)
-        frame = [Piece(card, border, id=PieceId("card"))]
-        if row.disk and places.shelf:
-            frame += shelf_pieces(row, row.disk, grid, marks[at], row.disk.share(table.time_us))
-            row = _in_memory(row, row.disk.saving)
-        else:
-            is_unsaved = bool(row.disk and any(row.disk.unsaved))
-            name = HeadLook(row.head, shape.small, crowded, is_unsaved, longest)
-            frame.append(Piece(name, box, id=PieceId("head")))
-        if row.machine and grid.machine:
-            ahead = fullest if row.machine.count and row.machine != fullest else None
-            machine = MachineLook(row.machine, shape.small, ahead)
-            frame.append(Piece(machine, grid.machine, id=PieceId("machine")))
-        head = ScenePart(tuple, (tuple(frame),))
-        body = ScenePart(body_pieces, (row.drawn_body, marks[at], shape))
-        if row.head.is_crashed and row.disk and places.shelf:
-            body = ScenePart(tuple, ())
-        deleted, side = table.focus.deleted_by(row.server), ScenePart(tuple, ())
-        if (
-            row.sessions
-            or row.read
-            or row.note
-            or row.pointers
-            or row.facts
-            or row.machine_facts
-            or row.incoming
-            or deleted
-        ):
-            changes = table.focus.deleted_changes(row.server)
-            side = ScenePart(beside_tiles, (row, deleted, grid, marks[at], changes))
-        rows.append(SceneRow(row.server, head, body, side, places.tops[at]))
+        rows.append(_scene_row(row, at, marks[at], deletions.get(row.server), shared))
     room = grid.room
     symbols = key_symbols(
         table,
@@ -102,6 +85,39 @@ def logs_scene(table: LogsTable, grid: LogGrid) -> LogsScene:
     badge = None if room.has_ring else bug_badge(table, grid)
     key = grid, () if room.needs and not room.needs.has_key else symbols, table.faults, badge
     return LogsScene((*heading_parts(table, grid), ScenePart(key_line, key)), rows)
+
+
+@lru_cache(maxsize=64)  # An event changes at most one server.
+def _scene_row(
+    row: LogRow, at: int, marks: TileMarks, deletion: Deletion | None, shared: _Shared
+) -> SceneRow:
+    grid, fullest = shared.grid, shared.fullest
+    shape, places = grid.shape, grid.places
+    term, is_excluded = row.head.term if row.head.is_leader else 0, bool(row.head.exclusion)
+    card = CardLook(term, row.head.is_crashed, row.head.side, is_excluded)
+    border = grid.card(0)._replace(y=-places.padding - places.title)
+    frame = [Piece(card, border, id=PieceId("card"))]
+    if row.disk and places.shelf:
+        frame += shelf_pieces(row, row.disk, grid, marks, row.disk.share(shared.time_us))
+        row = _in_memory(row, row.disk.saving)
+    else:
+        is_unsaved = bool(row.disk and any(row.disk.unsaved))
+        name = HeadLook(row.head, shape.small, shared.crowded, is_unsaved, shared.longest)
+        frame.append(Piece(name, grid.head(0)._replace(y=0), id=PieceId("head")))
+    if row.machine and grid.machine:
+        ahead = fullest if row.machine.count and row.machine != fullest else None
+        machine = MachineLook(row.machine, shape.small, ahead)
+        frame.append(Piece(machine, grid.machine, id=PieceId("machine")))
+    head = ScenePart(tuple, (tuple(frame),))
+    body = ScenePart(body_pieces, (row.drawn_body, marks, shape))
+    if row.head.is_crashed and row.disk and places.shelf:
+        body = ScenePart(tuple, ())
+    side = ScenePart(tuple, ())
+    has_words = row.note or row.facts or row.machine_facts
+    if has_words or row.sessions or row.read or row.pointers or row.incoming or deletion:
+        deleted, changes = (deletion.entries, deletion.changes) if deletion else ((), ())
+        side = ScenePart(beside_tiles, (row, deleted, grid, marks, changes))
+    return SceneRow(row.server, head, body, side, places.tops[at])
 
 
 def _in_memory(row: LogRow, saving: tuple[str, ...]) -> LogRow:
@@ -124,7 +140,7 @@ def logs_pieces(table: LogsTable, grid: LogGrid) -> list[Piece]:
 
 def scene_pieces(scene: LogsScene, servers: Container[int] | None = None) -> list[Piece]:
     """Return the pieces around the rows, and those of all rows or of the rows of some servers."""
-    pieces = [piece for part in scene.around for piece in _placed(part, 0, 0)]
+    pieces = [*chain.from_iterable(map(arranged, scene.around))]
     for row in scene.rows:
         if servers is None or row.server in servers:
             for part in (row.head, row.body, row.side):
@@ -132,7 +148,7 @@ def scene_pieces(scene: LogsScene, servers: Container[int] | None = None) -> lis
     return pieces
 
 
-@lru_cache(maxsize=64)
+@lru_cache(maxsize=512)  # A page reads the parts of many events twice.
 def arranged(part: ScenePart) -> tuple[Piece, ...]:
     """Return the pieces of a part. Servers with equal logs share them."""
     return tuple(part.arrange(*part.arguments))

@@ -105,7 +105,7 @@ class ReservedRing:
     has_bystanders: bool
 
 
-@attrs.frozen(eq=False)
+@attrs.frozen(eq=False, slots=False)
 class StageState:
     """What the stage shows after the last event of ``moment``. ``cluster`` is the state at this moment."""
 

@@ -76,9 +76,11 @@ def best_course(
 
     A dot avoids only tokens. A token avoids dots if it can.
     """
+    if not (obstacles := _obstacles(trajectory, tuple(others), time_us)):
+        return trajectory, Pairs()
     (first, last), now = trajectory.look.stretch, round(trajectory.part(time_us) * STEPS)
     costs, by_tokens = np.zeros(_AHEAD.shape), {}
-    for other, taken in _obstacles(trajectory, tuple(others), time_us):
+    for other, taken in obstacles:
         if trajectory.look.has_nose and other.look.has_nose:
             pair = frozenset((trajectory.flight_id, other.flight_id))
             costs += taken * (_TOKEN_COST * (1.0 + weights[pair]))

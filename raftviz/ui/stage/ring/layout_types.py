@@ -146,7 +146,7 @@ class RoundTripLabel(NamedTuple):
     ends: tuple[Point, ...] = ()
 
 
-@attrs.frozen(eq=False)
+@attrs.frozen(eq=False, slots=False)
 class RingLayout:
     """The positions of all objects in a diagram.
 

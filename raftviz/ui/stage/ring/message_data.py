@@ -72,7 +72,7 @@ class MessageFace(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
         return " ".join(filter(None, (*parts, self.tag and f"({self.tag})")))
 
 
-@attrs.frozen(eq=False)
+@attrs.frozen(eq=False, slots=False)
 class MessageLook:
     """What all messages with the same words on the same curve have in common.
 

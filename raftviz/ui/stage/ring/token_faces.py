@@ -235,7 +235,7 @@ def _has_room(
     area: SideArea | None = None,
 ) -> bool:
     """Return whether a curve has a free place for a token, outside the ``taken`` boxes and inside the ``area``."""
-    boxes = (Box.around(*point, face.half_w + 1, face.half_h + 1) for point in curve.points(32))
+    boxes = (Box.around(*curve.at(at / 32), face.half_w + 1, face.half_h + 1) for at in range(33))
     free = (box for box in boxes if plan.is_free(box) and (area is None or area.surrounds(box)))
     return any(not any(map(box.touches, taken)) for box in free)
 

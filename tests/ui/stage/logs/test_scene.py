@@ -27,7 +27,7 @@ from raftviz.ui.stage.logs.moves.offers import with_buttons
 from raftviz.ui.stage.logs.pieces import BandLook, FactsLook, NoteLook, OutlineLook, PointerLook
 from raftviz.ui.stage.logs.rooms import slide_room
 from raftviz.ui.stage.logs.row_pieces import beside_tiles
-from raftviz.ui.stage.logs.scene import logs_pieces
+from raftviz.ui.stage.logs.scene import logs_pieces, logs_scene
 from raftviz.ui.stage.logs.tile_marks import TileMarks
 from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.state import stage_state
@@ -211,3 +211,18 @@ def test_narrow_cards_show_four_bookings_without_a_fold():
     session = board(f"elect S1 with S2; {bookings}", "3 machine=seats")
     grid = grid_for(table_at(session.moment), LogsRoom(450, 450, has_buttons=True))
     assert grid.indexes[:4] == [1, 2, 3, 4]
+
+
+def test_a_change_of_one_row_leaves_the_parts_of_the_other_cards():
+    table = table_at(now(repair()))
+    first, *others = table.rows
+    changed = attrs.evolve(table, rows=(replace(first, facts=("has a lease",)), *others))
+    grid = grid_for(table, ROOM)
+    rows = zip(logs_scene(table, grid).rows, logs_scene(changed, grid).rows, strict=True)
+    assert [old is new for old, new in rows] == [False, *[True] * len(others)]
+
+
+def test_a_moment_reads_its_state_and_its_commits_once():
+    moment = now(repair())
+    assert moment.state is moment.state
+    assert moment.committed.log is moment.committed.log

@@ -92,10 +92,6 @@ class LogsFocus(msgspec.Struct, frozen=True, gc=False):
         """Return the entries that a server has just deleted."""
         return next((found.entries for found in self.deletions if found.server == server), ())
 
-    def deleted_changes(self, server: int) -> MemberChanges:
-        """Return how the entries that a server has just deleted would have changed the members."""
-        return next((found.changes for found in self.deletions if found.server == server), ())
-
 
 def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
     """Return what the rows show of the subject. Checks and deletions that would reveal a secret are omitted.
@@ -109,16 +105,15 @@ def focus_of(state: StageState, subject: SentenceSubject) -> LogsFocus:
             number = None if rests(moment) else last_step(moment).count - 1
     elif 0 <= subject.number < moment.count:
         records, number = _at_once(moment, subject.number), subject.number
-    step = _events_of_step(moment, subject, number)
+    # In free play, a card tells a check only while its event is the present one.
+    is_past = subject.named_indexes is not None and not subject.is_outlined
+    is_untold = is_past or moment.secrecy.untaught & {"terms", "log_checks"} or moment.hides_bug
+    step, number = ((), None) if is_untold else (_events_of_step(moment, subject, number), number)
     latest = {it.follower: it for it in filter(None, (check_in(moment.branch, at) for at in step))}
     checks = {follower: check for follower, check in latest.items() if not check.matches}
     if number is not None and (check := check_in(moment.branch, number)) and not check.is_usual:
         checks = {check.follower: check} | checks
     stale = {it.follower: it for at in step if (it := stale_request_in(moment.branch[at]))}
-    # In free play, a card tells a check only while its event is the present one.
-    is_past = subject.named_indexes is not None and not subject.is_outlined
-    if is_past or moment.secrecy.untaught & {"terms", "log_checks"} or moment.hides_bug:
-        checks, stale = {}, {}
     hosts = state.all_hosts  # A row may no longer show what its follower has compared.
     shown = [
         it for it in checks.values() if shown_log(hosts[it.follower]).term_at(it.index) == it.found

@@ -58,6 +58,10 @@ class DiskShelf(msgspec.Struct, frozen=True, gc=False):
     saving: tuple[str, ...]
     """The lines of the card's note that describe the write. The disk shelf makes them redundant."""
 
+    def __hash__(self) -> int:
+        """Leave out the stored states, because the state machine in a snapshot has no hash."""
+        return hash((self.span_us, self.words))
+
     def share(self, time_us: float) -> float:
         """Return how much of the first write is done. A write that is still pending is never full."""
         start, end = self.span_us

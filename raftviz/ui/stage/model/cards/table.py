@@ -105,7 +105,7 @@ class RowBody(msgspec.Struct, frozen=True, gc=False):
     changes: MemberChanges = ()
 
 
-class LogRow(msgspec.Struct, frozen=True, gc=False):
+class LogRow(msgspec.Struct, frozen=True, gc=False, cache_hash=True):
     """The row of a server."""
 
     server: int
@@ -360,7 +360,8 @@ def logs_table(
     request = _selected_request(state, selected)
     leaders, has_commits = leaders_of(hosts), "commits" in details
     focus = focus_of(state, subject)
-    focus = replace(focus, checks=tuple(it for it in focus.checks if shows_check(state, it, focus)))
+    if checks := focus.checks:
+        focus = replace(focus, checks=tuple(it for it in checks if shows_check(state, it, focus)))
     election = election_of(state, subject)
     has_indexes = adds_indexes or "indexes" in details
     leader, followers = _chosen_leader(state, leaders if has_indexes else [], selected, request)
