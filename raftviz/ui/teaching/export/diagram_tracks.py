@@ -5,7 +5,6 @@ Everything derives from the ``StageState``: a layer gets a new list of symbols w
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from functools import lru_cache
 
 from msgspec.structs import replace
 
@@ -40,6 +39,10 @@ from raftviz.ui.teaching.export.motion_tracks import MotionTrack, page_id
 from raftviz.ui.teaching.export.shape_symbols import ShapeSymbols
 
 
+def _layer_inputs(state: StageState) -> tuple[object, ...]:
+    return state.backdrop, state.sides, state.servers, state.clients
+
+
 class DiagramTracks:
     """Collects what the diagram shows. Pass all states to ``observe``, in order."""
 
@@ -62,7 +65,7 @@ class DiagramTracks:
         self._hosts: Mapping[int, Host] = {}
         self._argument: MajorityArgument | None = None
         self._motions = MotionTrack(symbols)
-        self._picture = lru_cache(maxsize=2)(self._still_picture)
+        self._still: tuple[object, ClusterPicture] | None = None
         self.messages = MessageTracks(symbols, stretch, self.kinds)
 
     @property
@@ -84,8 +87,7 @@ class DiagramTracks:
         planned = []
         for count, state, subject in steps:
             # Most events change only timers and messages.
-            cluster = state.cluster
-            inputs = state.backdrop, state.sides, state.servers, state.clients
+            cluster, inputs = state.cluster, _layer_inputs(state)
             if self._plan is None or inputs != self._inputs:
                 self._inputs, self._plan = inputs, self._observe_layers(count, state)
             around = (state.servers, waiting_links(state.clients)) if state.tallies else ()
@@ -116,9 +118,14 @@ class DiagramTracks:
         motions = ring_motions(self._symbols.typeface, old, self._picture(state), cues)
         self._motions.observe(count, motions)
 
-    def _still_picture(self, state: StageState) -> ClusterPicture:
-        ring = ring_state(state)
-        return still_parts(signs.layout_of(ring.occupants, self._size, self._text_scale), ring)
+    def _picture(self, state: StageState) -> ClusterPicture:
+        """Return the parts that motions need. Most changes of a log leave them the same."""
+        inputs = _layer_inputs(state), state.tallies, state.moment.secrecy, state.moment.staging
+        if self._still is None or self._still[0] != inputs:
+            ring = ring_state(state)
+            plan = signs.layout_of(ring.occupants, self._size, self._text_scale)
+            self._still = inputs, still_parts(plan, ring)
+        return self._still[1]
 
     def groups(self, subject: SentenceSubject, state: StageState) -> Hashable:
         """Return the symbol of the two groups with which a sentence argues, or None."""

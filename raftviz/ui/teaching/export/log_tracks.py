@@ -51,7 +51,7 @@ from raftviz.ui.stage.logs.pieces import (
     ScenePart,
     SessionsLook,
 )
-from raftviz.ui.stage.logs.scene import LogsScene, SceneRow, arranged, logs_scene, scene_pieces
+from raftviz.ui.stage.logs.scene import LogsScene, arranged, logs_scene, scene_pieces
 from raftviz.ui.stage.logs.words import DIFFERS_WORDS
 from raftviz.ui.stage.model.cards.notes import wordings
 from raftviz.ui.stage.model.cards.read_flags import answers_read
@@ -89,7 +89,7 @@ class LogTracks:
         self._table: LogsTable | None = None
         self._grid: LogGrid | None = None
         self._last_grid: tuple[object, LogGrid] | None = None
-        self._scene: LogsScene | None = None
+        self._scene: tuple[LogsScene, LogGrid] | None = None
         self._motions = MotionTrack(ShapeSymbols(drawings, family))
         self._builder = RowBuilder()
         self._basis: tuple[object, ...] = ()
@@ -97,7 +97,7 @@ class LogTracks:
         self.kinds: set[str] = set()
         """The ids of the rows of the legend that explain the pieces so far."""
         self._lists = Table(())
-        self._parts: dict[object, ScenePart | SceneRow] = {}
+        self._parts: dict[object, object] = {}
         self._tracks: dict[object, ValueTrack] = defaultdict(ValueTrack)
         self._around: dict[int, ValueTrack] = defaultdict(ValueTrack)
         self._logs = dict.fromkeys(servers, Log())
@@ -168,24 +168,31 @@ class LogTracks:
             before = table
         grids = [*map(self._grid_for, tables.values())]
         scenes = [*map(logs_scene, tables.values(), grids)]
-        for (count, table), grid, scene in zip(tables.items(), grids, scenes, strict=True):
-            self._observe_motions(count, scene, grid, cues.get(count, ()))
-            self._observe_table(count, table, grid, scene)
+        changes = [
+            self._next_pictures(count, scene, grid, cues.get(count, ()))
+            for count, grid, scene in zip(tables, grids, scenes, strict=True)
+        ]
+        motions = [[*card_motions(*change)] if change else [] for change in changes]
+        for count, grid, scene, starting in zip(tables, grids, scenes, motions, strict=True):
+            self._motions.observe(count, starting)
+            self._observe_table(count, tables[count], grid, scene)
         self._table = before
 
-    def _observe_motions(
+    def _next_pictures(
         self, count: int, scene: LogsScene, grid: LogGrid, cues: Sequence[Cue]
-    ) -> None:
-        before, self._scene = self._scene, scene
-        if before is None or self._grid is None:
-            return
-        if has_other_layout := grid.layout != self._grid.layout:
+    ) -> tuple[CardPicture, CardPicture, Sequence[Cue]] | None:
+        """Return the arguments of ``card_motions`` if anything moves. A new layout ends earlier motions."""
+        before, self._scene = self._scene, (scene, grid)
+        if before is None:
+            return None
+        old_scene, old_grid = before
+        if has_other_layout := grid.layout != old_grid.layout:
             self._motions.end_all(count)
-        if cues:
-            servers = None if has_other_layout else {cue.part for cue in cues}
-            old = CardPicture(scene_pieces(before, servers), self._grid, self._typeface)
-            new = CardPicture(scene_pieces(scene, servers), grid, self._typeface)
-            self._motions.observe(count, card_motions(old, new, cues))
+        if not cues:
+            return None
+        servers = None if has_other_layout else {cue.part for cue in cues}
+        old = CardPicture(scene_pieces(old_scene, servers), old_grid, self._typeface)
+        return old, CardPicture(scene_pieces(scene, servers), grid, self._typeface), cues
 
     def _grid_for(self, table: LogsTable) -> LogGrid:
         basis = grid_basis(table)
@@ -228,9 +235,12 @@ class LogTracks:
 
     def _observe_rows(self, count: int, scene: LogsScene, table: LogsTable, grid: LogGrid) -> None:
         tracks, places = self._tracks, []
+        cards = grid.places, grid.right, [(row.server, row.head.is_crashed) for row in table.rows]
+        have_moved = self._changes("places", cards)
         for at, (part, row) in enumerate(zip(scene.rows, table.rows, strict=True)):
             server, log = part.server, row.body.log
-            places.append((server, part.y, self._spot(card_outline(table, grid, at))))
+            if have_moved:
+                places.append((server, part.y, self._spot(card_outline(table, grid, at))))
             if not self._changes(("row", server), part):
                 continue
             for name, shown in (("head", part.head), ("body", part.body), ("side", part.side)):
@@ -246,9 +256,10 @@ class LogTracks:
                 self._observe_cells(count, server, row.drawn_body, renews_all=True)
             elif log is not self._logs[server]:
                 self._observe_cells(count, server, row.drawn_body)
-        tracks["places"].observe(count, places)
+        if have_moved:
+            tracks["places"].observe(count, places)
 
-    def _changes(self, key: object, part: ScenePart | SceneRow) -> bool:
+    def _changes(self, key: object, part: object) -> bool:
         before, self._parts[key] = self._parts.get(key), part
         return before != part
 

@@ -1,6 +1,7 @@
 """Stores the motions of the stage for a shared page, which plays them with ``ui/teaching/export/web/motion.js``."""
 
 from collections.abc import Hashable, Iterable
+from functools import lru_cache
 
 from raftviz.ui.stage.motion.actors import Actor, Motion
 from raftviz.ui.stage.motion.piece_id import PieceId
@@ -8,6 +9,7 @@ from raftviz.ui.teaching.export.drawings import Table
 from raftviz.ui.teaching.export.shape_symbols import ShapeSymbols
 
 
+@lru_cache(maxsize=512)
 def page_id(name: PieceId) -> str:
     """Return the identity of a piece as the script writes it."""
     return f"{name.kind} {name.column} {name.owner}"
@@ -46,5 +48,5 @@ class MotionTrack:
             page_id(actor.anchor),
             self._gestures.number(actor.gesture),
             self._symbols.number(actor.shape) if actor.shape else 0,
-            *[round(number, 1) or 0 for number in numbers],
+            *[(number and round(number, 1)) or 0 for number in numbers],
         )

@@ -1,6 +1,7 @@
 """Lists what a shared page says in words: the sentence below the stage, its steps, and the chronicle."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache
 
 import attrs
 
@@ -97,6 +98,8 @@ class SentenceTracks:
         self._wave_steps: dict[int, Decision | None] = {}
         """The decisions of the prepared waves, by the counts of their main events."""
         self._repeated: dict[object, tuple[Headline, _Texts]] = {}
+        self._reasons = lru_cache(maxsize=1)(self._reasons_before)
+        """The steps of a growing wave are mostly about the same event."""
         self._silence = ValueTrack()
         self._before_us = int(stretch.start.time_us)
         self._secret: dict[bool, Moment] = {}
@@ -127,12 +130,13 @@ class SentenceTracks:
         self, moments: Sequence[Moment], violations: Mapping[int, Sequence[Violation]]
     ) -> None:
         """Tell the waves of the next moments. As for the logs, separate loops are faster."""
-        self._captions = {
-            moment.count: self._waves.observe(moment, violations.get(moment.count, ()))
+        telling = [
+            moment
             for moment in moments
             if self._tells_significant_events
             and not (moment.network.is_whiteboard or moment.secrecy.hides_explanations)
-        }
+        ]
+        self._captions = self._waves.observe(telling, violations)
         mains = {
             main.count: (main, caption.headline.reason)
             for count, caption in self._captions.items()
@@ -278,17 +282,16 @@ class SentenceTracks:
         """Store a sentence together with the reasons of the last event before a moment."""
         secrecy, number = moment.secrecy, self._texts.number
         last = None if secrecy.hides_explanations else moment.last
-        details: Text = (
-            paragraph(*[reason_phrase(because) for because in last.because]) if last else ""
-        )
+        details: Text = self._reasons(moment.count) if last else ""
         if told.is_violation and (violation := told.violation):
             name = secrecy.property_name(violation.property.title)
             details = paragraph(f"{name} is violated.", violation.account)
         if not secrecy.shows_terms:
             told, details = shown_headline(told, moment), shown_text(details, moment)
             has_steps = False
-        told = attrs.evolve(told, phrase=moment.naming.renamed(told.phrase))
-        details = moment.naming.renamed(details)
+        if (naming := moment.naming).clients:
+            told = attrs.evolve(told, phrase=naming.renamed(told.phrase))
+            details = naming.renamed(details)
         level = notability(last) if last else Notability.ROUTINE
         return told, (
             Notability.VIOLATION if told.is_violation else level,
@@ -297,6 +300,9 @@ class SentenceTracks:
             number(str(details)),
             *(self._steps(moment, told) if has_steps and last else (0, 0)),
         )
+
+    def _reasons_before(self, count: int) -> Text:
+        return paragraph(*map(reason_phrase, self._stretch.branch[count - 1].because))
 
     def _steps(self, moment: Moment, told: Headline) -> tuple[int, int]:
         """Return the numbers of the check that has decided, and of its outcome."""

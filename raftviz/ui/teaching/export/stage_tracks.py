@@ -87,17 +87,10 @@ class StageTracks:
     ) -> Generator[None, None, list[StageState]]:
         """Add the next moments, and return their states. ``violations`` has those of each moment's count."""
         start, steps, cued = self._stretch.start.count, [], {}
-        for moment in moments:
-            count = moment.count
-            if violated := violations.get(count, ()):
-                self._violations += tuple(violated)
-            before = self._shown_state
-            state = self._state = stage_state(moment, self._violations, before=self._state)
-            if not self.has_bug_badge:
-                state = without_bug_badge(state)
-            if self.is_quiet:
-                state = quieted(state)
-            self._shown_state = state
+        states = [(at, self._next_state(at, violations.get(at.count, ()))) for at in moments]
+        for moment, state in states:
+            count, violated = moment.count, violations.get(moment.count, ())
+            before, self._shown_state = self._shown_state, state
             is_next = before and is_continuous(before.moment, state.moment)
             if before and is_next and (cues := [*cues_between(before, state)]):
                 cued[count - start] = before, state, cues
@@ -123,7 +116,15 @@ class StageTracks:
             [(count, beside_ring(state, *self._ring), told) for count, state, _, told in steps],
             {count: cues for count, (_, _, cues) in cued.items()},
         )
-        return [step[1] for step in steps]
+        return [state for _, state in states]
+
+    def _next_state(self, moment: Moment, violated: Sequence[Violation]) -> StageState:
+        if violated:
+            self._violations += tuple(violated)
+        state = self._state = stage_state(moment, self._violations, before=self._state)
+        if not self.has_bug_badge:
+            state = without_bug_badge(state)
+        return quieted(state) if self.is_quiet else state
 
 
 def outlined(subject: SentenceSubject, state: StageState) -> tuple[object, ...]:

@@ -1,6 +1,6 @@
 """Groups the events of a shared page into the waves that the window's free play shows."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from raftviz.core.explain.captions.caption import Caption, wave_caption
 from raftviz.core.properties.properties import Violation
@@ -11,7 +11,7 @@ from raftviz.core.sim.history import Moment
 
 
 class WaveTracks:
-    """Finds the waves in one pass. Call ``observe`` for each moment that tells waves, in order."""
+    """Finds the waves in one pass. Pass all moments that tell waves to ``observe``, in order."""
 
     def __init__(self, stretch: Stretch) -> None:
         self._start, self._milestones = stretch.start.count, stretch.cursor.milestones
@@ -35,8 +35,17 @@ class WaveTracks:
             "isCurrent": self._is_current,
         }
 
-    def observe(self, moment: Moment, violated: Sequence[Violation]) -> Caption | None:
-        """Return the caption of the wave up to this moment, or None if its event is in no wave."""
+    def observe(
+        self, moments: Sequence[Moment], violations: Mapping[int, Sequence[Violation]]
+    ) -> dict[int, Caption | None]:
+        """Return for each count the caption of the wave up to it, or None if its event is in no wave."""
+        waves = [*map(self._next_wave, moments)]
+        return {
+            moment.count: wave and self._caption(wave, moment, violations.get(moment.count, ()))
+            for moment, wave in zip(moments, waves, strict=True)
+        }
+
+    def _next_wave(self, moment: Moment) -> Wave | None:
         wave, count = self._wave_until(moment), moment.count - self._start
         if wave is None:
             return None
@@ -44,7 +53,10 @@ class WaveTracks:
             previous = max(0, self._numbers[-1] + 1 - self._start)
             self._to_next[previous] = count - previous
         self._numbers, self._has_side_events = wave.numbers, bool(wave.side_events)
-        caption = wave_caption(wave, violated)
+        return wave
+
+    def _caption(self, wave: Wave, moment: Moment, violated: Sequence[Violation]) -> Caption:
+        caption, count = wave_caption(wave, violated), moment.count - self._start
         main = caption.explained or moment
         self._since_main[count] = min(count, moment.count - main.count)
         self._is_current[count] = int(not age_us(caption.newest or moment, moment))
@@ -57,15 +69,16 @@ class WaveTracks:
             )
         previous = self._numbers[-1] if self._numbers else -1
         has_violation = any(previous <= number < moment.count for number in self._violating)
+        is_main = belongs_to_wave(moment)
         # Only these cases need to look back.
         if (
             previous < self._start
             or has_violation
             or self._has_side_events
-            or is_side_event(moment)
+            or (not is_main and is_side_event(moment))
         ):
             return wave_at(moment, self._violating)
-        if not belongs_to_wave(moment):
+        if not is_main:
             return None
         earlier = self._numbers if continues_wave(previous, moment) else ()
         return Wave((*earlier, moment.count - 1), moment)

@@ -26,7 +26,7 @@ from raftviz.ui.stage.model.cards.table import logs_table
 from raftviz.ui.stage.model.frame import still_frame
 from raftviz.ui.stage.ring import shapes
 from raftviz.ui.stage.ring.frames import beside_ring, cluster_picture
-from raftviz.ui.teaching.export import log_tracks, sentence_tracks
+from raftviz.ui.teaching.export import diagram_tracks, log_tracks, sentence_tracks
 from raftviz.ui.teaching.export.drawings import Drawings, Table
 from raftviz.ui.teaching.export.page import STAGE, TEXT_SCALE
 from raftviz.ui.teaching.export.stage_tracks import StageTracks
@@ -356,3 +356,11 @@ def test_heartbeats_do_not_calculate_the_logs_again(monkeypatch):
     stretch = stretch_of("cluster 3\ntimeout S1\nrun 2s")
     stage_data(stretch, Keys())
     assert counted.call_count < len(stretch) / 4
+
+
+def test_the_motions_of_the_ring_share_a_picture_while_only_logs_change(monkeypatch):
+    motions = Mock(wraps=diagram_tracks.ring_motions)
+    monkeypatch.setattr(diagram_tracks, "ring_motions", motions)
+    stage_data(stretch_of("cluster 5\ntimeout S1\nrun 40ms\nrequest x=1\nrun 120ms"), Keys())
+    pictures = [call.args[1:3] for call in motions.call_args_list]
+    assert sum(old is new for old, new in pictures) > len(pictures) / 3
