@@ -276,6 +276,17 @@ def test_only_the_first_pages_are_measured(monkeypatch):
     assert measured == {*starts[: cutting._MEASURED]}
 
 
+@pytest.mark.slow
+def test_a_roomy_page_like_an_earlier_one_needs_few_measurements(monkeypatch):
+    measured, filled_part = [], cutting.filled_part
+    monkeypatch.setattr(
+        cutting, "filled_part", lambda *it, **more: measured.append(it) or filled_part(*it, **more)
+    )
+    finished = len(pages_of(end_of(f"{WRITES}; {WRITES}"), 900, is_roomy=True)) - 1
+    assert 3 < finished <= cutting._MEASURED
+    assert len(measured) <= 4 * finished
+
+
 def test_a_finished_page_stays_when_the_run_becomes_long(monkeypatch):
     monkeypatch.setattr(cutting, "_MEASURED", 2)
     end = end_of("; ".join([WRITES] * 2))

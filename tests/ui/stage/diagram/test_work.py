@@ -8,12 +8,11 @@ from raftviz.ui.panels.compare import diagrams as branch_diagrams
 from raftviz.ui.stage.diagram.events.branches import forked
 from raftviz.ui.stage.diagram.events.draft import DiagramDraft
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
-from raftviz.ui.stage.diagram.layout import fitting, pages
+from raftviz.ui.stage.diagram.layout import fitting
 from raftviz.ui.stage.diagram.widgets import view as diagram_view
 from raftviz.ui.stories.diagram_switch import DiagramSwitch
 from raftviz.ui.teaching.student_decisions.played_consequence import of_changed_rule
 from tests.ui.stage.diagram.sheets import after_script
-from tests.ui.stage.diagram.test_pages import WRITES, end_of, pages_of
 
 pytestmark = pytest.mark.slow
 
@@ -78,10 +77,3 @@ def test_a_story_with_pages_places_no_sheet_that_would_scroll(qtbot, monkeypatch
     assert view.tabs.page_count > 1
     assert sheets
     assert max(frame.panels[0].title.w for frame in frames) <= view.width()
-
-
-def test_a_roomy_page_like_an_earlier_one_needs_few_measurements(monkeypatch):
-    fills = results_of(monkeypatch, pages, "filled_part")
-    finished = len(pages_of(end_of(f"{WRITES}; {WRITES}"), 900, is_roomy=True)) - 1
-    assert 3 < finished <= pages._MEASURED
-    assert len(fills) <= 4 * finished
