@@ -23,9 +23,9 @@ from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.recent_menu import session_label
 from raftviz.ui.base.files.session_opener import SessionOpener
 from raftviz.ui.base.qt.reader_events import without_reader_events
+from raftviz.ui.base.qt.restyling import let_style_wait, restyle_if_stale
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.session.modes import Mode
-from raftviz.ui.base.theme.stylesheet import let_style_wait, restyle_if_stale
 from raftviz.ui.base.theme.theme import LIGHT, Theme
 from raftviz.ui.home.entrances import CLASSES, ENTRANCES, LEARN, PRACTICE, TEACH
 from raftviz.ui.teaching.lessons.control.controller import LessonController

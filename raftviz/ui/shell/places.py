@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QSpacerItem, QSplitter, QStackedWidget, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.restyling import restyle_if_stale
 from raftviz.ui.base.session.arrangement import (
     FULL_PAGES,
     PAGES,
@@ -15,7 +16,7 @@ from raftviz.ui.base.session.arrangement import (
     Place,
     WindowMode,
 )
-from raftviz.ui.base.theme.stylesheet import restyle_if_stale, set_style_property
+from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import tool_button
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.place_frame import GAP, PlaceFrame

@@ -9,9 +9,10 @@ from PySide6.QtGui import QFont, QGuiApplication
 
 from raftviz.ui.base.preferences import Preferences
 from raftviz.ui.base.qt import accessibility
+from raftviz.ui.base.qt.restyling import let_style_wait, restyle
 from raftviz.ui.base.qt.screens import place
 from raftviz.ui.base.theme.fonts import changed_font, set_word_scale
-from raftviz.ui.base.theme.stylesheet import let_style_wait, palette_of, restyle, window_sheet
+from raftviz.ui.base.theme.stylesheet import palette_of, window_sheet
 from raftviz.ui.base.theme.theme import DARK, LIGHT, THEMES, Theme
 from raftviz.ui.base.widgets import plain_text
 from raftviz.ui.base.widgets.labels import text_label

@@ -4,11 +4,9 @@ import re
 from string import Template
 
 import attrs
-from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QColor, QPalette
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QWidget
 
-from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.theme import Theme, blend
 
 
@@ -289,8 +287,6 @@ QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
 """The style sheet of the application. The names after ``$`` are colors of the theme, or of ``sheet_of``."""
 
 _SELECTOR_START = re.compile(r"(\n|, )(?=[Q#][^{};]*\{)")
-_MAY_WAIT = "style_may_wait"
-_DIRECT = Qt.FindChildOption.FindDirectChildrenOnly
 
 
 def sheet_of(theme: Theme) -> str:
@@ -308,45 +304,6 @@ def window_sheet(theme: Theme, name: str) -> str:
     """Return the style sheet of a theme, limited to the main window with this object name."""
     sheet = _SELECTOR_START.sub(rf"\1#{name} ", sheet_of(theme))
     return sheet.replace("QMainWindow", f"#{name}")
-
-
-def let_style_wait(*widgets: QWidget) -> None:
-    """Let ``restyle`` skip these widgets while they're hidden. Their fonts are stale until they appear."""
-    for widget in widgets:
-        widget.setProperty(_MAY_WAIT, True)  # noqa: FBT003 - a method of Qt
-
-
-class _StaleStyle(QObject):
-    """Marks its parent as skipped by ``restyle``, and catches up when the parent appears."""
-
-    @guarded(default=False)
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if event.type() == QEvent.Type.Show and isinstance(watched, QWidget):
-            restyle_if_stale(watched)
-        return False
-
-
-def restyle(widget: QWidget) -> None:
-    """Give a widget and its contents the current style sheet and their parents' fonts."""
-    if stale := widget.property(_MAY_WAIT) and widget.findChild(_StaleStyle, options=_DIRECT):
-        widget.removeEventFilter(stale)
-        stale.setParent(None)
-        stale.deleteLater()
-    widget.style().polish(widget)
-    QApplication.sendEvent(widget, QEvent(QEvent.Type.StyleChange))
-    for child in widget.findChildren(QWidget, options=_DIRECT):
-        if not (child.isHidden() and child.property(_MAY_WAIT) and widget.window().isVisible()):
-            restyle(child)
-        elif child.findChild(_StaleStyle, options=_DIRECT) is None:
-            child.installEventFilter(_StaleStyle(child))
-
-
-def restyle_if_stale(widget: QWidget | None) -> None:
-    """Catch up with ``restyle`` before a widget is measured or filled, even if it's still hidden."""
-    if widget is not None:
-        restyle_if_stale(widget.parentWidget())
-        if widget.property(_MAY_WAIT) and widget.findChild(_StaleStyle, options=_DIRECT):
-            restyle(widget)
 
 
 def set_style_property(widget: QWidget, name: str, value: object) -> None:

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QScrollArea, QWidget
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.reader_events import without_reader_events
-from raftviz.ui.base.theme.stylesheet import restyle_if_stale
+from raftviz.ui.base.qt.restyling import restyle_if_stale
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.layouts import column_layout
 

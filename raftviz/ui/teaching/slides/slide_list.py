@@ -22,8 +22,8 @@ from raftviz.teaching.slides.class_plan import Slide, read_plan
 from raftviz.ui.base.files.controller import DocumentController
 from raftviz.ui.base.files.session_opener import SessionOpener, dropped_files
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.qt.restyling import let_style_wait
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.base.theme.stylesheet import let_style_wait
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import mark_command, push_button
 from raftviz.ui.base.widgets.labels import text_label

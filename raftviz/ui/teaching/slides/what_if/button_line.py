@@ -5,7 +5,7 @@ from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent, QResizeEvent, QSh
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from raftviz.ui.base.qt.qt_guard import guarded
-from raftviz.ui.base.theme.stylesheet import let_style_wait
+from raftviz.ui.base.qt.restyling import let_style_wait
 
 _PADDING, _GAP, _HEIGHT = 1.0, 0.2, 1.45
 """The room around the text of a button and between buttons, and their height, in lines of text."""
