@@ -27,10 +27,10 @@ from raftviz.ui.stage.widget import Stage
 from tests.core.sim.whiteboards import FIGURE_8_C, board, play
 from tests.ui.user import Person, SharedWindow, open_window
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_plots")]
 
 MOVES = {"state-machines": 8, "clients": 5, "timeline": 5, "plots": 1}
-"""The number of moves while each panel of the drawer is open."""
+"""The number of moves while each panel of the drawer is open. New plots take long to create."""
 
 FAULTS = ("crash S3", "partition S1", "timeout S2", "heal", "restart S3", "pause S2")
 
@@ -177,9 +177,10 @@ def drawer_content(panel: str, view: QWidget) -> object:
         return texts_in(view), [(bar.operation.text, bar.x0, bar.x1) for bar in layout.bars]
     if panel == "plots":
         return {
-            (at, name): (np.nan_to_num(line, nan=-1).tolist(), plot.selected)
-            for at, plot in view.canvas.shown.items()
+            (at, name): (np.nan_to_num(line, nan=-1).tolist(), plot._lines[name].zValue())
+            for at, plot in view.canvas.panels.items()
             for name, line in plot.data.items()
+            if plot.cell.isVisible()
         }
     return texts_in(view), repr(view.model.rows)
 
@@ -275,7 +276,7 @@ def test_the_plots_show_a_server_that_was_selected_before_they_opened(qtbot) -> 
     with open_window(qtbot, session_of("3", "timeout S1")) as person:
         person.window.controller.select(PickedServer(2))
         person.window.context.show_panel("plots")
-        assert person.window.panels["plots"].view.canvas.shown[PLOTS[0]].selected == 2
+        assert person.window.panels["plots"].view.canvas.panels[PLOTS[0]]._lines[2].zValue() == 1
 
 
 def test_the_plots_reach_the_displayed_time_between_two_events(shared_window) -> None:

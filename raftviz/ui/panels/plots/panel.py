@@ -4,7 +4,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QAction, QPainter
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QMenu, QToolButton, QWidget
 
 from raftviz.core.session.branch_index import Indexes
@@ -161,11 +161,8 @@ class PlotsView(IndexedPage[Measures]):
         write_atomically(path, csv(measures, until).encode())
 
     def _write_png(self, path: Path) -> None:
-        picture = self.canvas.new_pixmap()
-        with QPainter(picture) as painter:
-            self.canvas.paint_all(painter)
-        save_png(picture, path)
+        save_png(self.canvas.grab(), path)
 
     def _write_svg(self, path: Path) -> None:
         size = self.canvas.viewport().size()
-        write_atomically(path, svg_bytes(size, self.canvas.paint_all, "raftviz"))
+        write_atomically(path, svg_bytes(size, self.canvas.render, "raftviz"))

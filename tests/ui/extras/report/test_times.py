@@ -7,9 +7,8 @@ import pytest
 from raftviz.core.session.bookmarks import Bookmark, bookmarks_text
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.ui.base.theme.time_axis import TimeScale
-from raftviz.ui.panels.plots.axis_labels import time_labels
 from raftviz.ui.panels.plots.data_series import PLOTS, Measures, words_at
+from raftviz.ui.panels.plots.plot_grid import Panel
 from raftviz.ui.teaching.export.time_box import time_boxes
 from tests.extras.report.sample_logs import write_etcd_logs
 from tests.ui.teaching.export.pages import block_of, whole, write_page
@@ -38,8 +37,10 @@ def test_a_plot_describes_the_time_of_day(session: Session) -> None:
 
 @pytest.mark.slow
 def test_the_axis_of_a_plot_has_times_of_day(session: Session) -> None:
-    labels = time_labels(TimeScale(0, 1_000, 4_000), 7, session.history.times)
-    assert "07:08:03" in " ".join(labels.values())
+    panel = Panel(PLOTS[0])
+    panel.look(0, 4_000, session.history.times)
+    ((spacing, values),) = panel._time.tickValues(0, 4_000, 4_000)
+    assert "07:08:03" in " ".join(panel._time.tickStrings(values, 1, spacing))
 
 
 def test_a_bookmark_has_the_time_of_day(session: Session) -> None:

@@ -2,7 +2,6 @@
 
 import errno
 import os
-import subprocess
 import sys
 from collections.abc import Iterator
 from fractions import Fraction
@@ -13,28 +12,24 @@ import pytest
 from PySide6.QtCore import QPoint, QPointF, Qt
 from PySide6.QtGui import QImage, QWheelEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QFileDialog
+from PySide6.QtWidgets import QApplication, QFileDialog, QWidget
+from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.settings import Settings
-from raftviz.core.sim.time_display import SINCE_START
 from raftviz.core.sim.units import ms
-from raftviz.ui.base.qt.svg_file import painted_text
 from raftviz.ui.base.theme.theme import DARK, LIGHT
-from raftviz.ui.base.theme.time_axis import TimeScale
-from raftviz.ui.panels.plots.axis_labels import time_labels, value_labels
 from raftviz.ui.panels.plots.data_series import PLOTS
 from raftviz.ui.panels.plots.panel import PlotsView
-from raftviz.ui.panels.plots.plot_cell import PlotCell, thinned
-from raftviz.ui.panels.plots.plot_grid import PlotGrid
+from raftviz.ui.panels.plots.plot_grid import Panel, PlotGrid
 from tests.ui.user import Person, SharedWindow
 
 LEFT = Qt.MouseButton.LeftButton
 
 
 @pytest.fixture
-def person(shared_window: SharedWindow) -> Iterator[Person]:
+def person(shared_window: SharedWindow, shared_plots: None) -> Iterator[Person]:
     person = shared_window.open(Session.of_settings(Settings(seed=4, requests_us=ms(60))))
     yield person
     for plots in person.window.findChildren(PlotsView):
@@ -58,26 +53,17 @@ def played(person: Person) -> None:
     QApplication.processEvents()
 
 
-def points(plot: PlotCell) -> int:
+def points(plot: Panel) -> int:
     """Return the number of points in the longest line of a plot."""
-    return max(len(x) for x, _ in plot.data.values())
+    return max(len(line.getOriginalDataset()[0]) for line in plot._lines.values())
 
 
 def spot(person: Person, plot: int, time_ms: float) -> QPoint:
     """Return a position in a plot, in coordinates of the canvas's viewport."""
-    cell = canvas(person).shown[PLOTS[plot]]
-    return QPointF(cell.x(time_ms * 1_000), cell.box.center().y()).toPoint()
-
-
-def cursor_ms(person: Person, cell: PlotCell) -> float:
-    """Return the time at which a plot paints its cursor."""
-    image, left = canvas(person).grab().toImage(), round(cell.box.left())
-    (x,) = (
-        x
-        for x in range(left, round(cell.box.right()) + 1)
-        if image.pixelColor(x, round(cell.box.bottom()) - 2).name() == LIGHT.accent.lower()
-    )
-    return cell.scale.time_us(x - left) / 1_000
+    box = canvas(person).panels[PLOTS[plot]].box
+    low, high = box.viewRange()[1]
+    scene = box.mapViewToScene(QPointF(time_ms, (low + high) / 2))
+    return QPoint(canvas(person).mapFromScene(scene))
 
 
 @pytest.mark.slow
@@ -106,8 +92,8 @@ def test_all_six_plots_have_a_title_lines_and_a_cursor(person: Person) -> None:
     for plot in PLOTS:
         view(person).choose((plot,))
         (panel,) = canvas(person).shown.values()
-        assert plot.title in painted_text(canvas(person).size(), canvas(person).paint_all)
-        assert cursor_ms(person, panel) == pytest.approx(2_000, abs=30)
+        assert panel._label.text == plot.title
+        assert panel.cursor.value() == pytest.approx(2_000, abs=30)
         assert points(panel) > 1
 
 
@@ -118,7 +104,7 @@ def test_a_click_goes_to_that_time(person: Person) -> None:
     QTest.mouseClick(canvas(person).viewport(), LEFT, pos=spot(person, 1, 800))
 
     assert person.session.time_us == pytest.approx(ms(800), abs=ms(15))
-    assert cursor_ms(person, canvas(person).shown[PLOTS[1]]) == pytest.approx(800, abs=15)
+    assert canvas(person).panels[PLOTS[1]].cursor.value() == pytest.approx(800, abs=15)
 
 
 @pytest.mark.slow
@@ -144,7 +130,7 @@ def test_the_wheel_zooms_all_plots_and_a_double_click_shows_the_whole_branch(
     assert last - first < 0.5 * (all_of_it[1] - all_of_it[0])
     assert first < 1_000 < last
     for panel in canvas(person).shown.values():
-        assert panel.span_ms == pytest.approx((first, last))
+        assert panel.box.viewRange()[0] == pytest.approx([first, last])
     QTest.mouseDClick(canvas(person).viewport(), LEFT, pos=at.toPoint())
     assert canvas(person).span_ms == all_of_it
 
@@ -170,8 +156,8 @@ def test_the_lines_of_servers_are_gray_because_colors_mean_terms(person: Person)
 
 
 def colors(person: Person) -> dict[int, str]:
-    cell = canvas(person).shown[PLOTS[0]]
-    return {server: cell.color(server, LIGHT).lower() for server in cell.data}
+    lines = canvas(person).panels[PLOTS[0]]._lines
+    return {server: line.opts["pen"].color().name() for server, line in lines.items()}
 
 
 @pytest.mark.slow
@@ -192,7 +178,7 @@ def test_the_line_of_a_crashed_server_ends(person: Person) -> None:
     person.press("F6")
     person.session.dispatch(Crash(2))
     played(person)
-    lines = canvas(person).shown[PLOTS[0]].data
+    lines = canvas(person).panels[PLOTS[0]].data
 
     assert [server for server, (_, y) in lines.items() if np.isnan(y[-1])] == [2]
 
@@ -212,13 +198,17 @@ def test_the_tooltip_of_the_commit_rate_has_the_plotted_value(person: Person) ->
     person.press("F6")
     view(person).choose(PLOTS[5:])
     played(person)
-    _, rates = canvas(person).shown[PLOTS[5]].data[0]
+    _, rates = canvas(person).panels[PLOTS[5]].data[0]
 
     assert f"{rates[-1]:.1f}" in canvas(person).words_at(QPointF(spot(person, 5, 2_100)))
 
 
-def test_the_times_have_a_unit() -> None:
-    assert "2,000 ms" in time_labels(TimeScale(0, 1_000, 4_000), 7, SINCE_START).values()
+def test_the_times_have_a_unit(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[0])
+    axis = panel._time
+    ((spacing, values),) = axis.tickValues(0, 4_000, 4_000)
+
+    assert "2,000 ms" in axis.tickStrings(values, 1, spacing)
 
 
 @pytest.mark.slow
@@ -235,13 +225,13 @@ def test_the_tooltip_of_a_plot_contains_its_value(person: Person) -> None:
 def test_lines_grow_during_playback(person: Person) -> None:
     person.press("F6")
     played(person)
-    before = points(canvas(person).shown[PLOTS[1]])
+    before = points(canvas(person).panels[PLOTS[1]])
     person.press("Space")
     person.wait(4.0, frames=40)
     person.press("Space")
     person.press("Alt+Shift+Right")
 
-    assert points(canvas(person).shown[PLOTS[1]]) > before
+    assert points(canvas(person).panels[PLOTS[1]]) > before
 
 
 @pytest.mark.slow
@@ -291,11 +281,12 @@ def test_an_unwritable_path_is_reported(person: Person, tmp_path: Path) -> None:
         assert os.strerror(errno.ENOENT) in person.status
 
 
-@pytest.mark.long
-def test_the_panel_does_not_wait_for_the_import_of_pyqtgraph() -> None:
-    code = "import sys, raftviz.ui.panels.plots.panel; print(*sys.modules)"
-    modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
-    assert "pyqtgraph" not in modules
+def test_pyqtgraph_is_imported_when_the_panel_is_first_shown(person: Person) -> None:
+    hook = sys.excepthook
+    person.press("F6")
+
+    assert "pyqtgraph" in sys.modules
+    assert sys.excepthook is hook
 
 
 @pytest.mark.slow
@@ -323,8 +314,10 @@ def test_the_lines_reach_the_last_event_when_playback_is_paused(person: Person) 
 
 
 @pytest.mark.parametrize("highest", [0.3, 7.0, 34.0, 96_000.0])
-def test_a_low_plot_has_several_labels(highest: float) -> None:
-    assert 2 <= len(value_labels(0.0, highest, 70.0)) <= 4
+def test_a_low_plot_has_several_labels(qtbot: QtBot, highest: float) -> None:
+    axis = Panel(PLOTS[4])._axis
+    ((step, _),) = axis.tickSpacing(0.0, highest, 70.0)
+    assert 2 <= highest // step + 1 <= 4
 
 
 @pytest.mark.slow
@@ -334,41 +327,25 @@ def test_all_plots_fit_into_the_panel(person: Person) -> None:
     played(person)
     view(person).choose(PLOTS[3:])
     QApplication.processEvents()
-    last = canvas(person).shown[PLOTS[-1]].box
+    last = canvas(person).panels[PLOTS[-1]].box.sceneBoundingRect()
     assert last.right() <= canvas(person).viewport().width()
 
 
-def test_no_axis_has_a_negative_label() -> None:
-    assert [*value_labels(-0.12, 0.12, 70).values()] == ["0", "0.1"]
+def test_no_axis_has_a_negative_label(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[-1])
+    assert panel._axis.tickStrings([-0.1, 0.0, 0.1], 1, 0.1) == ["", "0", "0.1"]
 
 
-def test_high_terms_show_only_their_last_digits() -> None:
-    labels = value_labels(-1.1, 1.1, 200, whole=True, origin=5_000_000)
-    assert [*labels.values()] == ["…999", "…000", "…001"]
+def test_a_narrow_time_axis_has_one_label_near_its_middle(qtbot: QtBot) -> None:
+    panel = Panel(PLOTS[0])
+    ((_, values),) = panel._time.tickValues(0, 55_000, 10)
 
-
-def test_a_narrow_time_axis_has_one_label_near_its_middle() -> None:
-    assert [*time_labels(TimeScale(0, ms(5_500), 10), 7, SINCE_START)] == [ms(30_000)]
-
-
-def test_a_long_line_keeps_its_peaks_and_gaps_with_few_points() -> None:
-    x, y = np.linspace(0, 100, 100_000), np.full(100_000, 50.0)
-    y[30_123], y[60_000:70_000] = 3, np.nan
-    x, y = thinned(x, y)
-
-    assert len(x) < 200
-    assert np.nanmin(y) == 3
-    assert np.isnan(y[x == 65]).all()
+    assert values == [30_000]
 
 
 @pytest.mark.slow
-def test_the_cursor_moves_without_painting_the_lines_again(person: Person) -> None:
-    person.press("F6")
-    played(person)
-    person.window.controller.seek(ms(900))
-    canvas(person).grab()
-    picture = canvas(person)._picture
-    person.window.controller.seek(ms(500))
-
-    assert cursor_ms(person, canvas(person).shown[PLOTS[0]]) == pytest.approx(500, abs=15)
-    assert canvas(person)._picture is picture
+def test_only_the_shown_plots_are_created(qtbot: QtBot, shared_plots: None) -> None:
+    qtbot.addWidget(buttons := QWidget())
+    qtbot.addWidget(grid := PlotGrid(buttons))
+    grid.show_plots(PLOTS[:2])
+    assert len(grid.panels) == 2
