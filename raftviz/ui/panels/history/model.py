@@ -121,6 +121,8 @@ class HistoryModel:
         shown = caption.wave or session.wave_of(told)
         has_seen_more = self._seen_count(session) > session.count
         wave = self.wave(session, told.count - 1) if has_seen_more else shown
+        if caption.headline.is_violation:  # The line of its wave can be about a harmless event.
+            wave = None
         if (marked := line_of(rows, told.count - 1, wave)) >= 0:
             return rows, rows[marked].number + 1
         return with_last_significant(rows, caption, shown), told.count
