@@ -41,7 +41,7 @@ def hides_trace(moment: Moment) -> bool:
         or secrecy.hides_cards
         or bool(secrecy.unmarked_servers)
         or secrecy.precedes_terms
-        or not secrecy.withheld.isdisjoint(("terms", "roles", "other_servers"))
+        or secrecy.withholds_servers_state
     )
 
 

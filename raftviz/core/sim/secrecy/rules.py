@@ -183,6 +183,11 @@ class Secrecy:
         """Whether a lesson has not introduced Raft yet. Then servers have no roles, guarantees or bugs."""
         return self.precedes_terms and "roles" not in self.details
 
+    @property
+    def withholds_servers_state(self) -> bool:
+        """Whether terms, roles or the other servers are withheld."""
+        return not self.withheld.isdisjoint(("terms", "roles", "other_servers"))
+
     def shows(self, detail: Detail) -> bool:
         """Return whether the stage shows a detail."""
         return self.shows_terms if detail == "terms" else detail in self.details
@@ -388,11 +393,16 @@ class Secrecy:
         """Return this secrecy without the details from which students could read an answer."""
         return attrs.evolve(self, details=self.details - details)
 
-    def in_rule_trial(self, telling: Details) -> "Secrecy":
+    def in_rule_trial(self, telling: Details, *, shows_reasons: bool = False) -> "Secrecy":
         """Return this secrecy while students try out a rule, without the details that would identify it."""
+        withheld = self.withheld | telling
         return attrs.evolve(
-            self.without(telling), withheld=self.withheld | telling, hides_reasoning=True
+            self.without(telling), withheld=withheld, hides_reasoning=not shows_reasons
         )
+
+    def while_writing_rules(self) -> "Secrecy":
+        """Return this secrecy for a student who is writing Raft's rules."""
+        return attrs.evolve(self, hides_rafts_rules=True)
 
     def of_case(self, end: int) -> "Secrecy":
         """Return this secrecy while students examine the first ``end`` events for an illegal move."""

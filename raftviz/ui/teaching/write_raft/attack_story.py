@@ -45,7 +45,7 @@ def attack_story(run: AttackRun, *, is_storm: bool = False) -> SideStory:
     """Return the story of a run, with a sentence for each move. It tells what servers do, but not why."""
     # The violations on the way to the harm would tell the rule that the student has broken.
     harms = (*(harm.name for harm in HARMS), run.violated) if run.is_harm else ()
-    secrecy = attrs.evolve(_TRIAL, hides_rafts_rules=True)
+    secrecy = _TRIAL.while_writing_rules()
     played = _watched(open_run(run), secrecy, harms, tells_effects=not is_storm)
     played.pace = max(1.0, played.length_s / (STORM_S if is_storm else ATTACK_S))
     return SideStory(played, _STORM_OPENING if is_storm else _OPENING, run.ending)

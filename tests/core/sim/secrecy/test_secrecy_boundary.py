@@ -15,7 +15,10 @@ SOURCES = {
 }  # fmt: skip
 """The names that give a secrecy, besides those that end with this word."""
 
-METHODS = {"on_way_to", "without", "known_until", "with_viewpoint", "seen_from", "in_rule_trial"}
+METHODS = {
+    "on_way_to", "without", "known_until", "with_viewpoint", "seen_from", "in_rule_trial",
+    "while_writing_rules",
+}  # fmt: skip
 
 
 def is_secrecy(node: ast.AST | None, aliases: set[str]) -> bool:

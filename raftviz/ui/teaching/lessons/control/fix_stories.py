@@ -69,8 +69,7 @@ def run_at_end(
 
     The cards only give reasons under Raft's rule, since they have no words for most of the others.
     """
-    secrecy = of_story(home.spoilers.secrecy).in_rule_trial(withheld)
-    secrecy = attrs.evolve(secrecy, hides_reasoning=not is_rafts)
+    secrecy = of_story(home.spoilers.secrecy).in_rule_trial(withheld, shows_reasons=is_rafts)
     # A failed attack can still break a property that no passenger notices, but a story has only one verdict.
     checker = played.checker if is_harm else played.checker.without_violations()
     run = ContinuationSession(checker, played.stops, played.texts, secrecy)
