@@ -18,6 +18,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.details import LEVELS
 from raftviz.core.sim.units import ms
 from raftviz.ui.panels.plots.data_series import PLOTS
+from raftviz.ui.panels.selection.action_row import RARE_IN_FREE_PLAY
 from raftviz.ui.panels.selection.panel import SelectionView
 from raftviz.ui.shell.main_window import MainWindow
 from raftviz.ui.stage.caption.widget import CaptionWidget
@@ -156,6 +157,7 @@ def check_selection(window: MainWindow, parent: QWidget) -> None:
     """A question keeps its row while it applies, so the new view starts from the window's rows."""
     shown, fresh = window.panels["inspector"].view, SelectionView(window.context)
     fresh.setParent(parent)
+    fresh.page.actions_row.omit(RARE_IN_FREE_PLAY)
     fresh.page.show_questions([*shown.page.questions.questions])
     fresh.show_seen(seen=True)
     while any(view.answers and view.answers._solver.isActive() for view in (shown, fresh)):
