@@ -60,6 +60,8 @@ _MODULES = (
     "ui.panels.selection.answers",
     "ui.panels.why.page",
     "ui.tools.futures.panel",
+    "ui.teaching.write_raft.outcome_card",
+    "ui.teaching.write_raft.panel",
 )
 """The modules of raftviz that other first clicks need, in steps that each take about one frame.
 
