@@ -139,12 +139,12 @@ class DiagramSwitch(QWidget):
         self.diagram.page_scopes = [partial(list, scopes) for scopes in pages]
         self.diagram.show_only(None)
         self.diagram.show_scopes(pages[page])
-        if self.diagram.fits:
+        if self.diagram.fits():
             return True
         # To gain height, the button shares the row in which the diagram explains a selection.
         self.diagram.resize(self.width(), self.height() - self.diagram.y())
         self.diagram.row_margin = self._buttons.width()
-        if (fits := self.diagram.fits) or len(self._scopes) == 1:
+        if (fits := self.diagram.fits()) or len(self._scopes) == 1:
             return fits
         can_take_turns = self._show_alone(1 - self._side)
         return self._show_alone(self._side) and can_take_turns
@@ -152,7 +152,7 @@ class DiagramSwitch(QWidget):
     def _show_alone(self, side: int) -> bool:
         self._place(self.diagram, self._scopes[1 - side])
         self.diagram.show_only(side)
-        return self.diagram.fits
+        return self.diagram.fits()
 
     def _place(self, picture: QWidget, omitted: DiagramScope | None = None) -> None:
         """Place a picture above the buttons, and above the line about an ``omitted`` diagram."""

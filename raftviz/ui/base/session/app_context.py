@@ -68,7 +68,7 @@ class AppContext:
     @contextmanager
     def holding_layout(self) -> Iterator[None]:
         """Resize the parts of the window once for a block. Qt would do so for each widget that appears."""
-        both = self.window.layout(), self.window.centralWidget().layout()
+        both = (part.layout() for part in (self.window, self.window.centralWidget()) if part)
         layouts = [layout for layout in both if layout and layout.isEnabled()]
         for layout in layouts:
             layout.setEnabled(False)

@@ -41,8 +41,8 @@ class WaveTracks:
         """Return for each count the caption of the wave up to it, or None if its event is in no wave."""
         waves = [*map(self._next_wave, moments)]
         return {
-            moment.count: wave and self._caption(wave, moment, violations.get(moment.count, ()))
-            for moment, wave in zip(moments, waves, strict=True)
+            at.count: self._caption(wave, at, violations.get(at.count, ())) if wave else None
+            for at, wave in zip(moments, waves, strict=True)
         }
 
     def _next_wave(self, moment: Moment) -> Wave | None:

@@ -5,7 +5,7 @@ broadcasts. Any remaining room enlarges the text, and finally widens the gaps be
 """
 
 from bisect import bisect_left
-from collections.abc import Callable, Container, Sequence
+from collections.abc import Callable, Collection, Sequence
 from enum import IntEnum, auto
 from functools import cache, partial
 from itertools import permutations, takewhile
@@ -62,7 +62,7 @@ class _Form(IntEnum):
     def shown(self, diagram: Diagram) -> Diagram:
         return diagram.crowded if self is _Form.CROWDED else diagram
 
-    def open_broadcasts(self, diagram: Diagram) -> Container[int]:
+    def open_broadcasts(self, diagram: Diagram) -> Collection[int]:
         if diagram.scope.filter.has_combs:
             return ()
         if self is _Form.OPEN:

@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Container, Iterator
+from collections.abc import Collection, Iterator
 from itertools import pairwise
 
 import attrs
@@ -88,7 +88,7 @@ def _legible(diagram: Diagram) -> dict[int, int]:
     return legible
 
 
-def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool) -> list[Column]:
+def columns_of(diagram: Diagram, wanted_open: Collection[int], *, is_tight: bool) -> list[Column]:
     """Return the columns of a diagram in which these broadcasts are open, and all others are folded."""
     legible = _legible(diagram) if wanted_open else {}
     opened = {at: end for at, end in legible.items() if at in wanted_open}
@@ -114,7 +114,7 @@ def columns_of(diagram: Diagram, wanted_open: Container[int], *, is_tight: bool)
     return columns
 
 
-def _can_fold(arrow: MessageArrow, opened: Container[int]) -> bool:
+def _can_fold(arrow: MessageArrow, opened: Collection[int]) -> bool:
     is_usual = not (arrow.is_response or arrow.note) and min(arrow.lanes) > 0
     return is_usual and arrow.broadcast not in opened
 

@@ -202,9 +202,8 @@ class DiagramView(QWidget):
             self._lay_out()
         return self._sheet
 
-    @property
     def fits(self) -> bool:
-        """Whether the diagrams are whole without scrolling. This tries no cut or wider sheet."""
+        """Return whether the diagrams are whole without scrolling. This tries no cut or wider sheet."""
         if self._needs_layout:
             if self._is_too_low:
                 return False
