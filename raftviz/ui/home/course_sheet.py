@@ -1,12 +1,12 @@
 """The widgets of the sheet that shows the course: a card for each chapter, and a row for each lesson or exercise."""
 
 from cmath import pi, rect
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 
 import attrs
-from PySide6.QtCore import QPointF, QRect, QRectF, Qt
-from PySide6.QtGui import QColor, QPainter, QPaintEvent, QPen, QResizeEvent
+from PySide6.QtCore import QPoint, QPointF, QRect, QRectF, QSize, Qt
+from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QLayout, QWidget
 
 from raftviz.teaching.lessons.progress.course import CourseItem, LastChapter
@@ -19,7 +19,7 @@ from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.home.pictures import MOTIFS, Motif, TilePicture, theme_around
 from raftviz.ui.home.sheet import HomeRequests, HomeSheet, shortened, text_button
-from raftviz.ui.home.tiles import CHECK_MARK, GAP, Tile, TileGrid, heading_label
+from raftviz.ui.home.tiles import CHECK_MARK, GAP, TileButton, TileGrid, heading_label
 
 _ONE_ROW = 960
 """The width of the window that the title and all buttons need, in pixels at the normal text size."""
@@ -29,6 +29,8 @@ _HIGHEST = 770
 
 _SMALL_MARK_PX = 22
 """The size of an exercise's mark. It's smaller than a lesson's, so that all exercises fit."""
+
+_WRAPPED = Qt.AlignmentFlag.AlignVCenter | Qt.TextFlag.TextWordWrap
 
 _STAR = [10 + 10j + rect(2.8 if at % 2 else 6.5, (at / 5 - 0.5) * pi) for at in range(10)]
 """The corners of a star in a square of 20 by 20."""
@@ -68,7 +70,7 @@ class CourseSheet(HomeSheet):
 
 
 def chapter_card(
-    title: str, motif: Motif, lessons: Sequence[Tile], challenges: Sequence[Tile]
+    title: str, motif: Motif, lessons: Sequence[QWidget], challenges: Sequence[QWidget]
 ) -> QFrame:
     """Return a card with two parts, so that the challenges of all chapters begin at one height."""
     card, heading = _card(title), _heading(motif, heading_label(title, CAPTION_PX))
@@ -87,10 +89,10 @@ def last_chapter_card(chapter: LastChapter, wanted: HomeRequests, *, is_next: bo
     following = next((rule for rule in rules if is_next and rule not in solved), None)
     rows = []
     for rule in rules:
-        row = CourseRow(rule, SHORT_TITLES[rule], "", partial(wanted.exercise.emit, rule))
+        mark = ResultMark(is_finished=rule in solved, side=_SMALL_MARK_PX, room=_SMALL_MARK_PX)
+        start = partial(wanted.exercise.emit, rule)
+        row = CourseRow(rule, SHORT_TITLES[rule], mark, start, is_next=rule == following)
         row.setAccessibleDescription("Solved" if rule in solved else "Not solved yet")
-        mark = ResultMark(is_finished=rule in solved, side=_SMALL_MARK_PX)
-        row.arrange_row(mark, None, is_next=rule == following, height=_SMALL_MARK_PX)
         rows.append(row)
     check = text_button(
         "check-implementation",
@@ -122,21 +124,19 @@ def _heading(motif: Motif, *texts: QLabel | None) -> QLayout:
 
 
 def course_row(
-    item: CourseItem, wanted: HomeRequests, result: QWidget | None, *, is_next: bool, has_star: bool
-) -> Tile:
-    """Return the row of a lesson or a challenge. ``result`` replaces the text at its end."""
-    row = CourseRow(item.name, item.title, item.result, partial(wanted.lesson.emit, item.name))
+    item: CourseItem, wanted: HomeRequests, replay: QWidget | None, *, is_next: bool, has_star: bool
+) -> QWidget:
+    """Return the row of a lesson or a challenge. ``replay`` replaces the text at its end."""
+    mark = ResultMark(
+        item.number, is_finished=item.is_finished, is_square=item.is_challenge, has_star=has_star
+    )
+    start = partial(wanted.lesson.emit, item.name)
+    row = CourseRow(item.name, item.title, mark, start, is_next=is_next)
+    row.end_with(replay or item.result)
     state = f"{item.state}. No shorter solution is known." if has_star else item.state
     row.setAccessibleName(item.numbered_title)
     row.setAccessibleDescription(state)
     row.setToolTip(state)
-    mark = ResultMark(
-        item.number, is_finished=item.is_finished, is_square=item.is_challenge, has_star=has_star
-    )
-    if result is None and item.result:
-        result = row.about
-        result.setWordWrap(False)
-    row.arrange_row(mark, result, is_next=is_next)
     return row
 
 
@@ -149,35 +149,87 @@ class ResultMark:
     is_square: bool = False
     has_star: bool = False
     side: int = 24
+    room: int = 28
+    """The height that the row keeps free for it."""
 
 
-class CourseRow(Tile):
-    """A tile with one line. It paints its mark itself, because each widget makes the sheet open more slowly."""
+class CourseRow(TileButton):
+    """A mark, a title and a result. It paints them itself, because each widget makes the sheet open more slowly."""
 
-    mark = ResultMark()
-
-    def arrange_row(
-        self, mark: ResultMark, result: QWidget | None, *, is_next: bool, height: int = 28
+    def __init__(
+        self, id_: str, title: str, mark: ResultMark, run: Callable[[], object], *, is_next: bool
     ) -> None:
-        """Place the title between the mark and the result."""
-        self.mark = mark
+        super().__init__(id_, title, run)
+        self.title, self.mark, self.result = title, mark, ""
+        self._replay: QWidget | None = None
+        self._is_next = is_next
+        self._heights: dict[tuple[int, float], int] = {}
+        """The height for each width and text size, because Qt asks for it many times."""
         self.setProperty("row", "true")
         self.setProperty("next", is_next)
-        self.title.setFont(changed_font(self.font(), 1.08, bold=is_next))
-        if result is not None:
-            result.setFont(self.font())
-        margins = round(mark.side * word_scale()) + 12, 2, 6 if result else 12, 2
-        layout = row_layout(self, (self.title, 1), result or 0, margins=margins, spacing=6)
-        layout.addStrut(round(height * word_scale()))
+        policy = self.sizePolicy()
+        policy.setHeightForWidth(True)
+        self.setSizePolicy(policy)
+
+    def end_with(self, result: str | QWidget) -> None:
+        """Show a text or a button after the title."""
+        if isinstance(result, str):
+            self.result = result
+        else:
+            self._replay = result
+            result.setParent(self)
+
+    @property
+    def _title_font(self) -> QFont:
+        return changed_font(self.font(), 1.08, bold=self._is_next)
+
+    def _areas(self, width: int, height: int) -> tuple[QRect, QRect]:
+        """Return the places of the title and the result in a row of this size."""
+        size = QSize(0, 0)
+        if self._replay is not None:
+            size = self._replay.sizeHint()
+        elif self.result:
+            size = self.fontMetrics().boundingRect(QRect(), 0, self.result).size()
+        result = QRect(QPoint(width - 6 - size.width(), (height - size.height()) // 2), size)
+        left = round(self.mark.side * word_scale()) + 12
+        return QRect(left, 0, max(1, result.left() - 6 - left), height), result
+
+    @guarded(default=0)
+    def heightForWidth(self, width: int) -> int:
+        if (key := (width, word_scale())) not in self._heights:
+            title, result = self._areas(width, 0)
+            text = QFontMetrics(self._title_font).boundingRect(title, _WRAPPED, self.title)
+            least = round(self.mark.room * word_scale())
+            self._heights[key] = max(text.height(), result.height(), least) + 4
+        return self._heights[key]
+
+    @guarded(default=QSize())
+    def sizeHint(self) -> QSize:
+        return QSize(1, round(self.mark.room * word_scale()) + 4)
+
+    @guarded
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        if self._replay is not None:
+            self._replay.setGeometry(self._areas(self.width(), self.height())[1])
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:
         super().paintEvent(event)
         mark, theme = self.mark, theme_around(self)
+        title, result = self._areas(self.width(), self.height())
         color, sign = theme.good if mark.is_finished else theme.muted, QColor(theme.surface)
         side, radius = round(mark.side * word_scale()), 4 if mark.is_square else 9
         area = QRect(6, (self.height() - side) // 2, side, side)
         with QPainter(self) as p:
+            p.setPen(QColor(theme.text))
+            p.setFont(self._title_font)
+            p.drawText(title, _WRAPPED, self.title)
+            p.setPen(QColor(theme.muted))
+            p.setFont(self.font())
+            result.setTop(0)
+            result.setHeight(self.height())
+            p.drawText(result, Qt.AlignmentFlag.AlignVCenter, self.result)
             p.setRenderHint(QPainter.RenderHint.Antialiasing)
             p.setPen(QPen(QColor(color), 0.8))
             if mark.is_finished:

@@ -131,7 +131,7 @@ class LessonSheets:
         sheet.add_section("", tiles, narrowest=165, most=5)
         return sheet
 
-    def _row(self, item: CourseItem, following: CourseItem | None) -> Tile:
+    def _row(self, item: CourseItem, following: CourseItem | None) -> QWidget:
         """Return the row of a lesson. Only a solved challenge needs more than the outline of its file."""
         replay, has_star = None, False
         if item.progress.best:
@@ -233,7 +233,7 @@ class LessonSheets:
             return _with_progress(tile, item)
         return _with_progress(tile, item, self._replay_button(lesson, "Replay"))
 
-    def _offer_reset(self, tile: Tile, item: CourseItem, lesson: Callable[[], Lesson]) -> None:
+    def _offer_reset(self, tile: QWidget, item: CourseItem, lesson: Callable[[], Lesson]) -> None:
         """If a lesson has progress, let the context menu of its tile reset it."""
         if item.done or item.progress.best or item.progress.answered_questions:
             forget = QAction("Reset progress in this lesson…", tile)

@@ -1,7 +1,6 @@
 """The parts of the home page: tiles, their grid, and a bar for progress."""
 
 from collections.abc import Callable, Sequence
-from functools import cached_property
 
 from PySide6.QtCore import QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
@@ -11,7 +10,7 @@ from raftviz.teaching.lessons.progress.course import CourseItem
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
 from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
-from raftviz.ui.base.widgets.buttons import OptionButton
+from raftviz.ui.base.widgets.buttons import EnterButton
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.home.pictures import HEIGHT, MOTIFS, Motif, TilePicture
@@ -38,26 +37,28 @@ def note_label(text: str) -> QLabel:
     return text_label(text, tone="muted", scale=NOTE_PX / DETAIL_PX)
 
 
-class Tile(OptionButton):
-    """A large button with a title and a sentence. ``id_`` names what it opens."""
+class TileButton(EnterButton):
+    """A button that looks like a tile. ``id_`` names what it opens."""
 
-    def __init__(self, id_: str, title: str, about: str, run: Callable[[], object]) -> None:
+    def __init__(self, id_: str, title: str, run: Callable[[], object]) -> None:
         super().__init__()
         self.setObjectName(id_)
         self.setProperty("tile", "true")
         self.setAccessibleName(title)
-        self.setAccessibleDescription(about)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        self.title, self._about_text = heading_label(title), about
-        self.motif: Motif | None = MOTIFS.get(id_)
-        """What the picture shows. Set it before the tile is arranged."""
         self.clicked.connect(lambda _=False: run())
 
-    @cached_property
-    def about(self) -> QLabel:
-        """The label with the sentence. A row that has no sentence never creates it."""
-        return note_label(self._about_text)
+
+class Tile(TileButton):
+    """A large button with a title and a sentence."""
+
+    def __init__(self, id_: str, title: str, about: str, run: Callable[[], object]) -> None:
+        super().__init__(id_, title, run)
+        self.setAccessibleDescription(about)
+        self.title, self.about = heading_label(title), note_label(about)
+        self.motif: Motif | None = MOTIFS.get(id_)
+        """What the picture shows. Set it before the tile is arranged."""
 
     def arrange(self, *below: QWidget | QLayout) -> "Tile":
         """Place the texts and other parts beside the picture, or on a tint if there is none. Return the tile."""

@@ -24,9 +24,9 @@ def person(shared_window: SharedWindow) -> Person:
     return shared_window.open(Session.of_settings(Settings()))
 
 
-def test_a_row_has_no_widget_for_its_mark_or_an_empty_result(person: Person) -> None:
+def test_a_row_has_no_widget_for_its_mark_or_its_texts(person: Person) -> None:
     rows = [row for row in person.home("learn").values() if isinstance(row, CourseRow)]
-    assert {len(row.findChildren(QWidget)) for row in rows} == {1, 2}
+    assert {len(row.findChildren(QWidget)) for row in rows} == {0}
 
 
 def test_each_lesson_and_challenge_can_be_opened_from_the_start(person: Person) -> None:
@@ -43,13 +43,13 @@ def test_a_finished_lesson_keeps_its_score_away_from_its_tick(person: Person) ->
     store.answered("partitions", second, right=False)
     store.step_done("partitions", FINISHED)
     row = person.home("learn")["partitions"]
-    assert row.about.text() == "finished"
+    assert row.result == "finished"
     assert row.toolTip() == "Finished · 1 of 2 right on the first try"
 
 
 def test_a_begun_lesson_shows_its_step(person: Person) -> None:
     complete_steps(person.window.lessons.progress.store, "partitions", 2)
-    assert person.home("learn")["partitions"].about.text().startswith("step 3 of ")
+    assert person.home("learn")["partitions"].result.startswith("step 3 of ")
 
 
 @pytest.mark.long
@@ -149,7 +149,7 @@ def test_a_second_visit_builds_no_new_sheet(person: Person) -> None:
 def test_a_second_visit_shows_the_new_progress(person: Person) -> None:
     person.home("learn")
     complete_steps(person.window.lessons.progress.store, "partitions", 2)
-    assert person.home("learn")["partitions"].about.text().startswith("step 3 of ")
+    assert person.home("learn")["partitions"].result.startswith("step 3 of ")
 
 
 def test_a_shortened_title_of_the_next_lesson_fits_into_its_button(person: Person) -> None:

@@ -124,7 +124,19 @@ def action_check_box(action: QAction) -> CheckBox:
     return box
 
 
-class OptionButton(QtWidgets.QPushButton):
+class EnterButton(QtWidgets.QPushButton):
+    """A button for a page that blocks the window's shortcuts itself. Elsewhere, use ``OptionButton``."""
+
+    @guarded
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """If the user presses Space or Enter, press the button. By default, Qt ignores Enter."""
+        if Qt.Key(event.key()) in _CHOOSES:
+            self.click()
+        else:
+            super().keyPressEvent(event)
+
+
+class OptionButton(EnterButton):
     """A button for one of several options.
 
     If the button has the focus, the user can press it with Space or Enter.
@@ -134,14 +146,6 @@ class OptionButton(QtWidgets.QPushButton):
     def event(self, event: QEvent) -> bool:
         """While the button has the focus, Space and Enter do not run commands of the window."""
         return keep_keys(event, _CHOOSES) or super().event(event)
-
-    @guarded
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """If the user presses Space or Enter, press the button. By default, Qt ignores Enter."""
-        if Qt.Key(event.key()) in _CHOOSES:
-            self.click()
-        else:
-            super().keyPressEvent(event)
 
 
 class WrappingButton(OptionButton):
