@@ -2,7 +2,7 @@
 
 from math import ceil
 
-from PySide6.QtCore import QEvent, QRect, QSize, Qt
+from PySide6.QtCore import QEvent, QRect, QSize
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
@@ -10,7 +10,6 @@ from raftviz.ui.base.qt.qt_guard import guarded
 
 _LINE_GAP_PX = 4
 _UNLIMITED_PX = 100_000
-_HIDDEN_ON_PURPOSE = Qt.WidgetAttribute.WA_WState_ExplicitShowHide
 
 
 class FlowRow(QWidget):
@@ -23,9 +22,7 @@ class FlowRow(QWidget):
         super().__init__()
         self._widgets, self._spacing = widgets, spacing
         for widget in widgets:
-            is_hidden = widget.isHidden() and widget.testAttribute(_HIDDEN_ON_PURPOSE)
             widget.setParent(self)
-            widget.setHidden(is_hidden)
         policy = QSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
