@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection
 
 from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtWidgets import QFrame, QLabel, QWidget
+from PySide6.QtWidgets import QBoxLayout, QFrame, QLabel, QWidget
 
 from raftviz.core.reference.rulebook import CHAPTERS, FigureBox, Rule
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -12,16 +12,18 @@ from raftviz.ui.base.theme.sizes import DETAIL_PX, ROLE_PX
 from raftviz.ui.base.widgets.buttons import WrappingButton
 from raftviz.ui.base.widgets.labels import READING_SCALE, text_label
 from raftviz.ui.base.widgets.layouts import add_items, column_layout
-from raftviz.ui.panels.rules.line import LineView
 from raftviz.ui.panels.rules.paper_options import PaperSwitch
 
 _USED = "This cluster also follows these rules."
 
+LineOf = Callable[[Rule, QBoxLayout], QWidget]
+"""Returns the one view of a line, which belongs in this layout."""
+
 
 class BoxView(QFrame):
-    """A title bar above headings and their lines. ``line_of`` returns the one view of a line."""
+    """A title bar above headings and their lines."""
 
-    def __init__(self, box: FigureBox, line_of: Callable[[Rule], QWidget], parent: QWidget) -> None:
+    def __init__(self, box: FigureBox, line_of: LineOf, parent: QWidget) -> None:
         super().__init__(parent)
         self.setObjectName("figure-box")
         self.setAccessibleName(box)
@@ -48,14 +50,16 @@ class BoxView(QFrame):
         """Add lines below their headings, and return all of these."""
         added: list[QWidget] = []
         for chapter in self._chapters:
-            if lines := [self._line_of(rule) for rule in chapter.rules if is_wanted(rule)]:
-                added += self._heading(chapter.heading), *lines
+            if rules := [*filter(is_wanted, chapter.rules)]:
+                added.append(self._heading(chapter.heading))
+                added += (self._line_of(rule, self._column) for rule in rules)
         add_items(self._column, *added)
         return added
 
     def _heading(self, text: str) -> QLabel:
         heading = text_label(text, tone="muted", scale=READING_SCALE, bold=True)
         heading.setContentsMargins(8, 14, 8, 3)
+        heading.setParent(self)  # Screen readers follow the order of the children.
         return heading
 
 
@@ -65,7 +69,7 @@ class BeyondBoxView(BoxView):
     arranged = Signal()
     """Emitted after lines have appeared, vanished or moved."""
 
-    def __init__(self, line_of: Callable[[Rule], LineView], parent: QWidget) -> None:
+    def __init__(self, line_of: LineOf, parent: QWidget) -> None:
         super().__init__(FigureBox.BEYOND, line_of, parent)
         self._used: Collection[str] | None = None
         self.is_folded = True

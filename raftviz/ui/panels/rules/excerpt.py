@@ -56,12 +56,11 @@ class FigureExcerpt(QWidget):
         heading = text_label(rules_heading(rule_ids), tone="muted", scale=READING_SCALE)
         column_layout(self, heading, self._row, margins=0, spacing=6)
 
-    def _line(self, rule: Rule) -> LineButton:
-        button = _BriefLine(rule.for_beginners, self._theme)
+    def _line(self, rule: Rule, column: QBoxLayout) -> LineButton:
+        button = _BriefLine(rule.for_beginners, self._theme, column.parentWidget())
         button.setCheckable(False)
         button.setToolTip("Show this line in Figure 2.")
         button.clicked.connect(partial(self._show, rule))
-        button.stepped.connect(lambda step: self.focusNextPrevChild(step > 0))
         return button
 
     @guarded

@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from PySide6.QtCore import QEvent, QPoint, QSize, Qt, QTimer
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QApplication, QFrame, QWidget
+from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId, panel_title
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox, Rule, rule_of
@@ -54,6 +54,9 @@ class FigureSheet(QFrame):
         self.setProperty("frameless", "true")
         self._facts, self._theme = facts, theme
         self.requests = LineRequests(self)
+        self.requests.stepped.connect(self._step)
+        self.requests.focused.connect(self._make_current)
+        self.requests.toggled.connect(self._follow_opening)
         self._changes: Changes = ()
         self.lines: dict[str, LineView] = {}
         """The lines that have been shown, by id."""
@@ -86,7 +89,7 @@ class FigureSheet(QFrame):
         for view in self.boxes.values():
             column.addWidget(view)
         column.addStretch(1)
-        self.beyond.arranged.connect(self._order_focus)
+        self.beyond.arranged.connect(self._follow_arranging)
         self.beyond.fold.pressed.connect(self._hold_position)
         self._current = next(iter(self.lines.values()))
         self._make_current(self._current)
@@ -111,14 +114,10 @@ class FigureSheet(QFrame):
         top = FlowRow(heading, self.trace_button, self.light_key, room_for_undo, spacing=14)
         return top, FlowRow(*self.jumps.values(), spacing=0)
 
-    def _line(self, rule: Rule) -> LineView:
+    def _line(self, rule: Rule, column: QBoxLayout) -> LineView:
         if rule.id not in self.lines:
-            line = self.lines[rule.id] = LineView(rule, self.requests, self._facts, self._theme)
-            line.show_changes(self._changes)
-            line.button.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-            line.button.stepped.connect(self._step)
-            line.button.focused.connect(partial(self._make_current, line))
-            line.button.toggled.connect(partial(self._follow_opening, line))
+            self.lines[rule.id] = LineView(rule, self.requests, self._facts, self._theme, column)
+            self.lines[rule.id].show_changes(self._changes)
         return self.lines[rule.id]
 
     def _unfolded(self, rule: Rule) -> LineView:
@@ -136,7 +135,7 @@ class FigureSheet(QFrame):
         marked = [
             line.rule
             for line in self.lines.values()
-            if not line.isHidden() and (line.button.mark or line.button.values is not None)
+            if not line.isHidden() and (line.mark or line.values is not None)
         ]
         self.beyond.show_used(used)
         for rule in marked:
@@ -149,7 +148,7 @@ class FigureSheet(QFrame):
         for line in self.lines.values():
             line.show_changes(changes)
         for rule in filter(None, map(rule_of, new)):
-            self._unfolded(rule).button.setChecked(True)
+            self._unfolded(rule).setChecked(True)
         self.undo.setVisible(bool(changes) or self.has_error)
 
     def light(self, values: Mapping[str, str], deciding: str) -> None:
@@ -161,10 +160,10 @@ class FigureSheet(QFrame):
         lit = {deciding: "", **values} if deciding else values
         for rule in lit:
             self._unfolded(RULES[rule])
-        if deciding and not (self.lines[deciding].button.is_deciding or self._wanted):
+        if deciding and not (self.lines[deciding].is_deciding or self._wanted):
             self._scroll_to(self.lines[deciding])
         for rule, line in self.lines.items():
-            line.button.light(lit.get(rule), is_deciding=rule == deciding)
+            line.light(lit.get(rule), is_deciding=rule == deciding)
 
     def stop_writing(self) -> None:
         """Ignore the fields for conditions from the next ``show_changes`` on. They keep their texts."""
@@ -175,9 +174,9 @@ class FigureSheet(QFrame):
     def reveal(self, rule: Rule) -> None:
         """Open a line, scroll to it, and give it the keyboard focus."""
         line = self._unfolded(rule)
-        line.button.setChecked(True)
+        line.setChecked(True)
         self._make_current(line)
-        line.button.setFocus()
+        line.setFocus()
         self._scroll_to(line)
 
     def set_theme(self, theme: Theme) -> None:
@@ -197,7 +196,9 @@ class FigureSheet(QFrame):
     def _parts(self) -> list[QWidget]:
         return [part for box in self.boxes.values() for part in box.parts]
 
-    def _order_focus(self) -> None:
+    def _follow_arranging(self) -> None:
+        for line in self.lines.values():
+            line.place_opened()
         stops: list[QWidget] = [self.trace_button, self.undo, *self.jumps.values()]
         for part in self._parts():
             if isinstance(part, LineView):
@@ -216,15 +217,13 @@ class FigureSheet(QFrame):
         before, self._current = self._current, line
         self._set_tab_stop(before)
         self._set_tab_stop(line)
-        self.setFocusProxy(line.button)
+        self.setFocusProxy(line)
 
     def _set_tab_stop(self, line: LineView) -> None:
-        is_stop = line is self._current or line.button.isChecked()
-        line.button.setFocusPolicy(
-            Qt.FocusPolicy.StrongFocus if is_stop else Qt.FocusPolicy.ClickFocus
-        )
+        is_stop = line is self._current or line.isChecked()
+        line.setFocusPolicy(Qt.FocusPolicy.StrongFocus if is_stop else Qt.FocusPolicy.ClickFocus)
 
-    def _follow_opening(self, line: LineView, *_: object) -> None:
+    def _follow_opening(self, line: LineView) -> None:
         self._hold_position()
         self._set_tab_stop(line)
         for before, after in pairwise(line.focus_stops):
@@ -235,8 +234,8 @@ class FigureSheet(QFrame):
             part for part in self._parts() if isinstance(part, LineView) and not part.isHidden()
         ]
         line = shown[min(max(shown.index(self._current) + step, 0), len(shown) - 1)]
-        line.button.setFocus()
-        self._area.ensureWidgetVisible(line.button, 0, _MARGIN_PX)
+        line.setFocus()
+        self._area.ensureWidgetVisible(line, 0, _MARGIN_PX)
 
     # Scrolling
 
@@ -253,7 +252,7 @@ class FigureSheet(QFrame):
         view = self.boxes[box]
         self._area.verticalScrollBar().setValue(view.y())
         if first := next((part for part in view.parts if isinstance(part, LineView)), None):
-            first.button.setFocus()
+            first.setFocus()
 
     def _scroll_to(self, line: QWidget) -> None:
         """Scroll after Qt has arranged what has just appeared."""
@@ -268,7 +267,8 @@ class FigureSheet(QFrame):
         for _ in range(_NESTED_LAYOUTS):  # After slow work, the timer can overtake them.
             QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         top = line.mapTo(self._page, QPoint()).y()
-        spare = self._area.viewport().height() - line.height()
+        height = line.full_height if isinstance(line, LineView) else line.height()
+        spare = self._area.viewport().height() - height
         if not bar.value() <= top <= bar.value() + spare:
             bar.setValue(top - max(0, spare // 2))
 

@@ -80,6 +80,7 @@ class RulesView(View):
         """The open run and its changes, as the page has last seen them."""
         self._secrets: tuple[object, ...] = ()
         self._judging = BackgroundTask(self, context.controller.clock, slice_s=_SLICE_S)
+        context.controller.pause()  # Pausing lights lines, which would have to be wrapped again.
         game = RuleGame(context)
         self._create_sheet(ChangeFacts(game.is_solved, why_hidden))
         self.searches = SearchStrip(context, lambda: bool(why_hidden(self.changes)))

@@ -5,10 +5,9 @@ from collections.abc import Callable
 from html import escape
 from math import ceil
 
-from PySide6.QtCore import QPoint, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtCore import QPoint, QPointF, QRectF, QSize, Qt
 from PySide6.QtGui import (
     QColor,
-    QFocusEvent,
     QFont,
     QFontMetrics,
     QKeyEvent,
@@ -17,7 +16,7 @@ from PySide6.QtGui import (
     QPen,
     QTextDocument,
 )
-from PySide6.QtWidgets import QAbstractButton, QRadioButton, QSizePolicy
+from PySide6.QtWidgets import QAbstractButton, QRadioButton, QSizePolicy, QWidget
 
 from raftviz.core.reference.rulebook import Rule
 from raftviz.core.reference.rulebook.rule import ADDED_MARK
@@ -123,12 +122,8 @@ class _WrappedHtml:
 class LineButton(QAbstractButton):
     """The text of one line of the figure. It's checked while the line is open."""
 
-    stepped = Signal(int)
-    """Emitted with 1 or -1 when the user wants the focus on the next or the previous line."""
-    focused = Signal()
-
-    def __init__(self, rule: Rule, theme: Theme) -> None:
-        super().__init__()
+    def __init__(self, rule: Rule, theme: Theme, parent: QWidget | None) -> None:
+        super().__init__(parent)
         self._rule, self.theme = rule, theme
         self.mark = ""
         """What the corner says about a changed line. Its room is reserved, so that nothing moves."""
@@ -167,6 +162,10 @@ class LineButton(QAbstractButton):
         implied = rule.implied and f"Implied: {rule.implied}"
         parts = rule.detail, *fields, implied, self.values, rule.section
         self.setAccessibleDescription(" ".join(filter(None, parts)).replace("`", ""))
+
+    def _step(self, step: int) -> None:
+        """Move the focus to the next line (1) or the previous one (-1)."""
+        self.focusNextPrevChild(step > 0)
 
     def _mark_font(self) -> QFont:
         return changed_font(self.font(), bold=True)
@@ -226,16 +225,11 @@ class LineButton(QAbstractButton):
     @guarded
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() in _STEPS:
-            self.stepped.emit(_STEPS[event.key()])
+            self._step(_STEPS[event.key()])
         elif event.key() in _OPENS:
             self.click()
         else:
             super().keyPressEvent(event)
-
-    @guarded
-    def focusInEvent(self, event: QFocusEvent) -> None:
-        super().focusInEvent(event)
-        self.focused.emit()
 
 
 class AlternativeButton(QRadioButton):

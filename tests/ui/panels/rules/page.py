@@ -31,8 +31,8 @@ def open_line(person: Person, rule: str) -> LineView:
     if rule not in sheet.lines or sheet.lines[rule].isHidden():
         click(sheet.beyond.fold)
     line = sheet.lines[rule]
-    if not line.button.isChecked():
-        line.button.click()
+    if not line.isChecked():
+        line.click()
     return line
 
 

@@ -76,7 +76,7 @@ class TestLines:
         assert settled_top(button) == top
 
     def test_nothing_moves_when_the_last_line_closes(self, person: Person) -> None:
-        button = open_line(person, "expire-sessions").button
+        button = open_line(person, "expire-sessions")
         settled_top(button)
         bar = page(person).sheet.findChild(QScrollArea).verticalScrollBar()
         bar.setValue(bar.maximum())
@@ -109,7 +109,7 @@ class TestLines:
         sheet = page(person).sheet
         sheet.light({"win": "3 of 3 votes"}, "win")
         sheet.light({"step-down": "", "ask-pre-votes": "S1 asks S2"}, "ask-pre-votes")
-        buttons = {rule: line.button for rule, line in sheet.lines.items()}
+        buttons = sheet.lines
         lit = {rule: button.values for rule, button in buttons.items() if button.values is not None}
         assert lit == {"step-down": "", "ask-pre-votes": "S1 asks S2"}
         assert [rule for rule, button in buttons.items() if button.is_deciding] == ["ask-pre-votes"]

@@ -69,7 +69,7 @@ def test_harm_solves_the_level_and_gets_a_tick(person, game):
 
 @pytest.mark.long
 def test_the_page_ticks_the_chosen_rule_when_it_is_solved(person, game):
-    button = open_line(person, "up-to-date").button
+    button = open_line(person, "up-to-date")
     assert not button.mark.endswith("✓")
     person.window.context.show_panel("cluster")
     follow_hints(person, game, 5)

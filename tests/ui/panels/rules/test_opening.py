@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.reference.rulebook import FigureBox
+from raftviz.core.sim.actions.types import SetOption
 from raftviz.ui.base.theme.theme import DARK
 from raftviz.ui.panels.rules.condition_field import ConditionField
 from raftviz.ui.panels.rules.rich_buttons import AlternativeButton, LineButton
@@ -43,9 +44,29 @@ def test_no_folded_line_alternative_or_story_is_created(person: Person) -> None:
 def test_each_line_is_wrapped_at_one_width(person: Person) -> None:
     lines = page(person).sheet.lines.values()
     QApplication.processEvents()
-    assert {width for line in lines for width in line.button._text._heights} == {
-        line.button.width() for line in lines
+    assert {width for line in lines for width in line._text._heights} == {
+        line.width() for line in lines
     }
+
+
+def test_a_closed_line_is_one_widget(person: Person) -> None:
+    sheet = page(person).sheet
+    assert {line.parentWidget() for line in sheet.lines.values()} == {*sheet.boxes.values()}
+
+
+def test_what_is_open_follows_its_line_in_the_fifth_box(person: Person) -> None:
+    line, beyond = open_line(person, "ask-pre-votes"), page(person).sheet.beyond
+    link = line.links["code"]
+    beyond.fold.click()
+    assert not link.isVisible()
+    person.window.controller.actions.dispatch(SetOption("pre_vote", value=True, server=2))
+    assert link.isVisible()
+    assert beyond.parts[beyond.parts.index(line) + 1].isAncestorOf(link)
+
+
+def test_screen_readers_find_the_parts_of_a_box_from_top_to_bottom(person: Person) -> None:
+    box = open_line(person, "up-to-date").parentWidget()
+    assert [child for child in box.children() if child in box.parts] == box.parts
 
 
 def test_the_stage_is_not_resized_before_the_page_hides_it(person: Person) -> None:
@@ -66,8 +87,8 @@ def test_the_tab_key_follows_the_page_through_the_later_parts(person: Person) ->
     stops = [*takewhile(view.sheet.isAncestorOf, tab_stops(view.sheet.jumps[FigureBox.BEYOND]))]
     tops = [stop.mapTo(view, QPoint()).y() for stop in stops]
     assert tops == sorted(tops)
-    assert {field.line, view.sheet.beyond.fold, last.button, last.links["code"]} <= {*stops}
-    assert view.sheet.lines["heartbeat"].button not in stops, "the arrow keys reach closed lines"
+    assert {field.line, view.sheet.beyond.fold, last, last.links["code"]} <= {*stops}
+    assert view.sheet.lines["heartbeat"] not in stops, "the arrow keys reach closed lines"
 
 
 def test_the_tab_key_reaches_the_story_before_its_buttons(person: Person) -> None:

@@ -89,7 +89,7 @@ class TestChoosing:
     @pytest.mark.slow
     def test_a_choice_marks_its_line_until_rafts_rule_is_chosen(self, person: Person) -> None:
         choose(person, UNSAFE)
-        button = open_line(person, "up-to-date").button
+        button = open_line(person, "up-to-date")
         assert button.accessibleName().endswith(CHANGED)
         choice_view(person, UNSAFE).buttons[""].click()
         assert (button.mark, page(person).changes) == ("", ())
@@ -141,7 +141,7 @@ class TestChoosing:
     def test_the_page_follows_the_changes_of_the_run(self, person: Person) -> None:
         person.window.controller.actions.dispatch(acts.EnableVariant(OTHER))
         assert page(person).changes == (OTHER,)
-        assert page(person).sheet.lines["execute-once"].button.isChecked()
+        assert page(person).sheet.lines["execute-once"].isChecked()
         person.press("Ctrl+Z")
         assert page(person).changes == ()
 

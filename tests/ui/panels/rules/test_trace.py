@@ -155,9 +155,9 @@ def test_the_page_lights_the_same_lines(person: Person) -> None:
     ran = {line.rule for line in view.trace.lines}
     view.all_lines.click()
     lines = person.window.panels["rules"].view.sheet.lines
-    lit = {rule for rule, line in lines.items() if line.button.values is not None}
+    lit = {rule for rule, line in lines.items() if line.values is not None}
     assert lit == ran | {"current-term", "voted-for", "vote-response"}
-    assert [rule for rule, line in lines.items() if line.button.is_deciding] == ["grant-vote"]
+    assert [rule for rule, line in lines.items() if line.is_deciding] == ["grant-vote"]
 
 
 def test_a_name_from_a_user_stays_text(person: Person) -> None:
