@@ -25,7 +25,7 @@ from raftviz.core.reference.panel_titles import panel_title
 from raftviz.core.session.session import Session, is_fresh
 from raftviz.core.sim.units import duration_words
 from raftviz.files.startup_document import FIRST_CLUSTER
-from raftviz.ui.base.files.controller import KEPT, UNTITLED, DocumentController
+from raftviz.ui.base.files.controller import KEPT, UNTITLED, DocumentController, nothing
 from raftviz.ui.base.session.app_context import AppContext
 
 if TYPE_CHECKING:
@@ -197,12 +197,17 @@ class Activities(QObject):
             # The pending layouts of the window decide the final size of the stage.
             QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest.value)
 
-    def begin(self, occupation: Occupation) -> None:
-        """Begin an occupation on a new cluster. A run that cannot be kept, such as a real cluster, stays open."""
+    def begin(self, occupation: Occupation, show: Callable[[], object] = nothing) -> None:
+        """Begin an occupation on a new cluster, unless ``show`` opens another run at once.
+
+        A run that cannot be kept, such as a real cluster, stays open.
+        """
         can_leave, is_modified = self._filing.keep_silently(), self._filing.is_modified
         self._suspend(occupation.activity)
         self.adopt(occupation)
-        if can_leave:
+        left = self._controller.session
+        show()
+        if can_leave and self._controller.session is left:
             with self.within():
                 self._controller.open(Session.of_settings(FIRST_CLUSTER))
             self._controller.show_status(KEPT if is_modified else "")

@@ -137,17 +137,22 @@ class ClassPlans(QObject):
             self._context.controller.show_open_failure(with_full_stop(message))
             return
         context = self._context
-        with context.actions.batch(), self._activities.switching(), context.holding_layout():
-            if keeps_run:
-                self.close()
-            else:
-                self._activities.begin(Occupation(Activity.CLASS))
+
+        def list_slides(at: int) -> "SlideShow":
             self._remember(Path(name).absolute(), data)
             for path in self._own_path():
                 context.preferences.add_recent(str(path))
-            show = self._take(plan, len(plan.slides) - 1 if keeps_run else number)
-            if not keeps_run:
-                show.open(number)
+            return self._take(plan, at)
+
+        with context.actions.batch(), self._activities.switching(), context.holding_layout():
+            if keeps_run:
+                self.close()
+                list_slides(len(plan.slides) - 1)
+            else:
+                occupation = Occupation(Activity.CLASS)
+                self._activities.begin(occupation, lambda: list_slides(number).open(number))
+                if self.show and self.show.is_only_title:  # The new cluster cleared the status bar.
+                    self.show.tell_problem()
         if message := missing_font_message(plan.text):
             self._say(message)
         path, preferences = Path(name).absolute(), self._context.preferences

@@ -336,7 +336,7 @@ class SlideShow(QObject):
         slide, filing = self.slides[number], self._filing
 
         def show() -> None:
-            """Put the prepared slide into the window, and report what is wrong with it in the status bar."""
+            """Put the prepared slide into the window."""
             self.way_back = self.way_back if number == self.number else None
             self.number, self._opened = number, slide.content
             self.is_at_end = False
@@ -356,19 +356,7 @@ class SlideShow(QObject):
             self.slide_shown.emit()
             self.player.finish_entering(index)
             self.changed.emit()
-            say = self._controller.show_status
-            if fault := self.cache.faults.get(slide.content):
-                say(f"Slide {number + 1} can't be shown. {fault}")
-            elif self.shown is not None and self.shown.step_fault:
-                unknown = as_sentence(self.shown.step_fault)
-                say(f"Slide {number + 1} is showing the whole lesson. {unknown}")
-            elif self.shown is not None and self.shown.unknown_stops:
-                unknown = as_sentence(self.shown.unknown_stops[0].message)
-                say(
-                    f"Slide {number + 1} refers to something that doesn't exist, so that part was skipped. {unknown}"
-                )
-            elif self.cache.problem_of(slide) and not self._context.window.isFullScreen():
-                say(self.cache.problem_of(slide))
+            self.tell_problem()
             then()
 
         if isinstance(slide, TalkChapter):  # The run stays open, so there's nothing to keep.
@@ -387,6 +375,22 @@ class SlideShow(QObject):
         ):
             filing.let_go()
         self._context.run_task("Opening the slide…", self.cache.preparing(slide), done=leave_run)
+
+    def tell_problem(self) -> None:
+        """Report what is wrong with the open slide in the status bar."""
+        say, slide, number = self._controller.show_status, self.slide, self.number
+        if fault := self.cache.faults.get(slide.content):
+            say(f"Slide {number + 1} can't be shown. {fault}")
+        elif self.shown is not None and self.shown.step_fault:
+            unknown = as_sentence(self.shown.step_fault)
+            say(f"Slide {number + 1} is showing the whole lesson. {unknown}")
+        elif self.shown is not None and self.shown.unknown_stops:
+            unknown = as_sentence(self.shown.unknown_stops[0].message)
+            say(
+                f"Slide {number + 1} refers to something that doesn't exist, so that part was skipped. {unknown}"
+            )
+        elif self.cache.problem_of(slide) and not self._context.window.isFullScreen():
+            say(self.cache.problem_of(slide))
 
     @property
     def is_edited(self) -> bool:
