@@ -20,6 +20,7 @@ The copies of the slides' lessons are at the end of the file, so the slides stay
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import chain
 from pathlib import Path
 
@@ -195,7 +196,7 @@ class Slide:
         """The name of the slide's lesson without a step, or an empty text."""
         return self.lesson.partition("#")[0]
 
-    @property
+    @cached_property
     def content(self) -> tuple[str, ...]:
         """A value that is equal for slides that differ only in their minutes, titles and notes."""
         return (

@@ -110,8 +110,8 @@ class HistoryView(View):
 
     def show_session(self, session: Session) -> None:
         """List the displayed branch, and mark the line of the displayed time."""
-        is_story = session is not self._controller.own_session
-        if is_story and PanelId.HISTORY not in self._context.arrangement.shown:
+        is_passing = session is not self._controller.own_session or session.spoilers.is_slide
+        if is_passing and PanelId.HISTORY not in self._context.arrangement.shown:
             return
         if self._model.update(session):
             self.branch_name.setText(f"Branch “{branch_title(session.history, session.branch)}”")

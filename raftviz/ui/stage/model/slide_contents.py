@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from raftviz.core.session.selection import Picked
 from raftviz.core.sim.needs import Need, Needs, spaced
-from raftviz.ui.stage.model.cards.table import LogsTable, logs_table
+from raftviz.ui.stage.model.cards.table import LogsTable, RowBuilder, logs_table
 from raftviz.ui.stage.model.frame import StageFrame
 from raftviz.ui.stage.model.state import ReservedRing, StageState, has_busy_client, placed_in
 
@@ -24,7 +24,11 @@ def slide_contents(
     """Return the contents for the frames of all stops, and the needs of their sentences, if they have any."""
     states = [frame.state for frame in frames]
     ring = _reserve_for_ring(states, has_bystanders=_are_bystanders(states, needs))
-    tables = [logs_table(placed_in(frame.state, ring), frame.subject, selected) for frame in frames]
+    builder = RowBuilder()
+    tables = [
+        logs_table(placed_in(frame.state, ring), frame.subject, selected, builder)
+        for frame in frames
+    ]
     has_cards = any(
         table.you
         or (

@@ -12,9 +12,13 @@ from PySide6.QtWidgets import QApplication, QWidget
 
 from raftviz.core.reference.panel_titles import PanelId
 from raftviz.core.session.edits import add_bookmark
+from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.panel import LazyPanel
+from raftviz.ui.panels.history.model import HistoryModel
 from raftviz.ui.stage import widget as stage_widget
+from raftviz.ui.teaching.lessons.cards.page_zoom import PageZoom
 from raftviz.ui.teaching.lessons.column import step_page
+from raftviz.ui.teaching.lessons.column.slide_column import SlideColumn
 from raftviz.ui.teaching.lessons.column.step_widgets import StepWidgets
 from tests.ui.teaching.slides.class_window import one_screen, person, press
 from tests.ui.user import Person
@@ -192,3 +196,34 @@ def test_opening_a_class_lays_out_only_its_slide(person: Person, tmp_path: Path,
     frames = spy(person.window.canvas, "show_frame")
     person.window.class_plans.open(str(path))
     assert frames.call_count == 1
+
+
+def test_a_class_opens_only_the_run_of_its_slide(person: Person, tmp_path: Path, spy: Spy) -> None:
+    (path := tmp_path / "talk.plan.md").write_text(PLAN, encoding="utf-8")
+    person.window.controller.clock = lambda: 0.0  # The slide opens in one step.
+    opened = spy(person.window.controller, "open")
+    person.window.class_plans.open(str(path))
+    assert opened.call_count == 1
+
+
+def test_a_broken_first_slide_replaces_the_run_and_says_why(person: Person, tmp_path: Path) -> None:
+    plan = "---\ntitle: T\n---\n- 1 min: [Gone](lesson:no-such-lesson)"
+    (path := tmp_path / "broken.plan.md").write_text(plan, encoding="utf-8")
+    person.window.controller.clock = lambda: 0.0
+    before = person.session
+    person.window.class_plans.open(str(path))
+    assert person.session is not before
+    assert person.window.statusBar().currentMessage().startswith("Slide 1 can't be shown.")
+
+
+def test_hidden_history_lists_no_slide(talk: Person, spy: Spy) -> None:
+    updates = spy(HistoryModel, "update")
+    open_slide(talk, 1)
+    assert updates.call_count == 0
+
+
+def test_a_sample_is_measured_once_for_each_size(talk: Person, spy: Spy) -> None:
+    column = SlideColumn([text_label("Who will lead?")])
+    measurements = spy(PageZoom, "height_at")
+    assert column.heights(1.5, 300) == column.heights(1.5, 300)
+    assert measurements.call_count == 2  # the texts, and the part below them

@@ -58,6 +58,7 @@ class SlideColumn(QWidget):
         self.fits = False
         """Whether the text and the question have fitted into their room. Sliders can grow later."""
         self._zooms: list[PageZoom] = []
+        self._heights: dict[tuple[float, int], tuple[int, int]] = {}
         # The result of sliders grows downwards. A question stands on the bottom of the column.
         order = (self._lower, None) if has_sliders else (None, self._lower)
         self._column = column_layout(self, self._texts, *order, margins=0, spacing=0)
@@ -76,9 +77,12 @@ class SlideColumn(QWidget):
         return self._zooms
 
     def heights(self, scale: float, width: int) -> tuple[int, int]:
-        """Use this type size. Return the heights of the texts and of the part below them."""
-        text, lower = (zoom.height_at(scale, width - _RIGHT_MARGIN) for zoom in self._part_zooms())
-        return text + self._gap, lower
+        """Return the heights of a sample's texts and of the part below them, in this type size."""
+        if (scale, width) not in self._heights:
+            zooms = self._part_zooms()
+            text, lower = (zoom.height_at(scale, width - _RIGHT_MARGIN) for zoom in zooms)
+            self._heights[scale, width] = text + self._gap, lower
+        return self._heights[scale, width]
 
     def arrange(self, room: QSize, sizes: ColumnSizes) -> None:
         """Put the parts at their places. A text that the votes have made too long gets smaller."""
