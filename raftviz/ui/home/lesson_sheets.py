@@ -81,7 +81,7 @@ class LessonSheets:
         practice = f"{counted(due, 'rule')} to review" if due else "Quick rounds and puzzles"
         cases, needed = chapters[CASES], course.needed_lessons
         first = min((needed[case.name].number for case in cases if case.name in needed), default=1)
-        invitation = f"{counted(len(cases), 'case')} to solve after lesson {first}"
+        invitation = f"{counted(len(cases), 'case')} to solve from lesson {first} on"
         further = _TOPICS[FURTHER_TOPICS]
         entrances = (
             (PRACTICE, "Practice", practice),

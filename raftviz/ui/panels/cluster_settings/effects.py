@@ -79,6 +79,6 @@ class Effects:
         now = moment.naming.names(sorted(self._leaders)) if self._leaders else "none"
         if moment.time_us <= self._since_us:
             return now
-        return (
-            f"{now} (the cluster had a leader {self.leader_share(moment.time_us):.0%} of the time)"
-        )
+        share = self.leader_share(moment.time_us)
+        span = duration_words(moment.time_us - self._since_us)
+        return f"{now} (the cluster had a leader for {share:.0%} of the last {span})"
