@@ -126,3 +126,16 @@ def test_a_saved_demo_opens_from_the_recent_files_with_its_buttons(demo, tmp_pat
     demo.home("teach")["recent"].click()
     assert demo.session is not before
     assert not demo.window.preparation_bar.isHidden()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("first", ["caption", "notes"])
+def test_a_click_after_typing_reaches_the_next_caption(qtbot, strip, first):
+    with qtbot.waitActive(strip):
+        strip.activateWindow()
+    fields = {"caption": strip.row.card_at(0).sentence, "notes": strip.note}
+    fields[first].setFocus()
+    qtbot.keyClicks(fields[first], "One")
+    second = strip.row.card_at(1).sentence
+    second.setFocus()
+    assert (strip.row.current, strip.focusWidget()) == (1, second)

@@ -71,7 +71,8 @@ class StopRow(QScrollArea):
         if [part.prepared for part in draft.parts] != [part.prepared for part in before.parts]:
             self._drawn.clear()
         places, kept = {stop.name: at for at, stop in enumerate(draft.steps)}, draft.kept
-        old = [*self.cards.values()]
+        # Leaving a field changes the story before Qt reports where the focus has gone.
+        old, self.current = [*self.cards.values()], self._step_with(self.window().focusWidget())
         self.cards = {places[card.name]: card for card in old if card.name in places}
         selected = before.steps[self.current].name
         self.current = places.get(selected, min(self.current, len(draft.steps) - 1))
@@ -120,9 +121,13 @@ class StopRow(QScrollArea):
 
     @guarded
     def _follow_focus(self, _old: QWidget | None, new: QWidget | None) -> None:
-        for at, card in [*self.cards.items()]:
-            if new and at != self.current and card.isAncestorOf(new):
-                self.select(at, scrolls=False)  # A pressed button must stay below the pointer.
+        if (at := self._step_with(new)) != self.current:
+            self.select(at, scrolls=False)  # A pressed button must stay below the pointer.
+
+    def _step_with(self, focus: QWidget | None) -> int:
+        """Return the index of the step whose card has this widget, or else that of the selected step."""
+        found = (at for at, card in self.cards.items() if focus and card.isAncestorOf(focus))
+        return next(found, self.current)
 
     def _draw(self) -> None:
         if not (self._is_paused or self.drawing.isActive()):
