@@ -84,7 +84,8 @@ class SlideList(QToolBar):
 
     def __init__(self, context: AppContext, plans: ClassPlans, show: SlideShow) -> None:
         """Create the list and its buttons, and keep them up to date with ``show``."""
-        super().__init__("Slides", context.window, movable=False, objectName="slides")
+        super().__init__("Slides", context.window, movable=False)
+        self.setObjectName("slides")
         let_style_wait(self)
         self.setStyleSheet("QToolBar { border: none; }")
         self._context, self._plans, self._show = context, plans, show
