@@ -76,6 +76,20 @@ class _DropList(QListWidget):
             super().dropEvent(event)
 
 
+def _thumbnail_list() -> _DropList:
+    slides = _DropList()
+    slides.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
+    slides.setAutoScrollMargin(_THUMBNAIL.height())
+    slides.setWordWrap(True)
+    slides.setIconSize(_THUMBNAIL)
+    slides.setSpacing(2)
+    slides.setAccessibleName("Slides")
+    slides.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+    slides.setDragDropMode(QListWidget.DragDropMode.InternalMove)
+    slides.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+    return slides
+
+
 class SlideList(QToolBar):
     """Lists the slides while a class plan is open. A click shows a slide, and dragging moves it.
 
@@ -93,16 +107,7 @@ class SlideList(QToolBar):
         self._title, self.time = text_label(bold=True), text_label(tone="muted")
         self._blank = QPixmap(_THUMBNAIL * 2)
         self._blank.fill(Qt.GlobalColor.white)
-        self.list = slides = _DropList()
-        slides.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
-        slides.setAutoScrollMargin(_THUMBNAIL.height())
-        slides.setWordWrap(True)
-        slides.setIconSize(_THUMBNAIL)
-        slides.setSpacing(2)
-        slides.setAccessibleName("Slides")
-        slides.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        slides.setDragDropMode(QListWidget.DragDropMode.InternalMove)
-        slides.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        self.list = slides = _thumbnail_list()
         self.opening = QTimer(self, singleShot=True, interval=QApplication.doubleClickInterval())
         self.opening.timeout.connect(lambda: show.open(slides.currentRow()))
         slides.itemClicked.connect(self._open)
