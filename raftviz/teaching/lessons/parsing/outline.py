@@ -342,13 +342,8 @@ def shipped_files() -> list[Path]:
 
     The course comes first, in its order.
     """
-    return [*_lesson_files(lesson_path())]
-
-
-@cache
-def _lesson_files(folder: Path) -> tuple[Path, ...]:
-    files = (path for path in folder.rglob("*.md") if ".plan" not in path.suffixes)
-    return tuple(sorted(files, key=lambda path: (path.parent.name != "course", path)))
+    files = (path for path in lesson_path().rglob("*.md") if ".plan" not in path.suffixes)
+    return sorted(files, key=lambda path: (path.parent.name != "course", path))
 
 
 def shipped_summaries() -> list[LessonSummary]:

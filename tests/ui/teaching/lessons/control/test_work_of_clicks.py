@@ -1,7 +1,5 @@
 """A click in a lesson does its work once, and none for things that the student cannot see."""
 
-from pathlib import Path
-
 import pytest
 from PySide6.QtWidgets import QApplication
 from shiboken6 import delete
@@ -80,13 +78,6 @@ def test_several_changes_of_a_lesson_fit_the_places_once(window, calls_of):
         window.lessons.tasks.changed.emit()
     QApplication.sendPostedEvents()
     assert len(fits) == 1
-
-
-def test_the_start_of_a_lesson_does_not_list_the_shipped_files_again(window, calls_of):
-    catalog.find_lesson("split-votes")
-    listings = calls_of(Path, "rglob")
-    window.lessons.open("split-votes")
-    assert not listings
 
 
 def test_leaving_the_course_page_for_another_lesson_does_not_rebuild_it(window, calls_of):
