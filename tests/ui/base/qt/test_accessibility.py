@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QAccessible, QAccessibleInterface
+from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
     QAbstractButton,
     QAbstractItemView,
@@ -34,6 +35,7 @@ from raftviz.core.sim.units import ms
 from raftviz.files.scenario_files import read_scenario
 from raftviz.ui.base.qt.accessibility import Thing, install
 from raftviz.ui.base.theme.geometry import Box
+from raftviz.ui.panels.rules.line import LineView
 from tests.ui.user import Person, SharedWindow, open_window
 
 NAME, MORE = QAccessible.Text.Name, QAccessible.Text.Description
@@ -295,15 +297,27 @@ def test_every_visible_control_has_an_accessible_name(person: Person) -> None:
     assert not nameless(person)
 
 
+def reached_by_down_key(person: Person) -> set[QWidget]:
+    """Return the lines of Figure 2 that the Down key reaches from a line where Tab stops."""
+    reached = set()
+    for line in person.window.findChildren(LineView):
+        if line.isVisible() and line.focusPolicy() & Qt.FocusPolicy.TabFocus:
+            line.setFocus()
+            while (focused := person.window.focusWidget()) not in reached:
+                reached.add(focused)
+                QTest.keyClick(focused, Qt.Key.Key_Down)
+    return reached
+
+
 def unreachable(person: Person) -> list[str]:
-    """Return the visible buttons that neither the Tab key nor a shortcut reaches."""
-    found = []
+    """Return the visible buttons that neither Tab, the Down key nor a shortcut reaches."""
+    found, by_down_key = [], reached_by_down_key(person)
     for button in person.window.findChildren(QAbstractButton):
         if not button.isVisible() or isinstance(button.parent(), _OF_QT):
             continue
         commanded = isinstance(button, QToolButton) and button.defaultAction() is not None
         by_tab = bool(button.focusPolicy() & Qt.FocusPolicy.TabFocus)
-        if not (by_tab or commanded):
+        if not (by_tab or commanded or button in by_down_key):
             found.append(f"{button.text()!r} in {button.parent()}")
     return found
 
