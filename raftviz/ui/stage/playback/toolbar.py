@@ -38,7 +38,7 @@ _SPACES = 120
 """The width in pixels of all gaps in the toolbar, and of the margins in the search field."""
 
 _ROOMY_WIDTH = 800
-"""In a toolbar with fewer pixels at the normal text size, the buttons have narrower margins."""
+"""In a toolbar with fewer pixels at the normal text size, the buttons have narrower margins and gaps."""
 
 _LEAST_WIDTH = 40
 """The width in pixels to which a button can shrink in a very narrow window."""
@@ -57,7 +57,7 @@ class Toolbar(QFrame):
         home, undo, write, typed, crash, network, rules, trace = (buttons[id_] for id_ in _COMMANDS)
         clock, board = (tool_button(name.title(), tip=tip) for name, tip in _MODE_TIPS.items())
         mark_command(clock, "whiteboard")
-        search = _SearchField()
+        search = self._search = _SearchField()
         buttons |= {"clock": clock, "whiteboard": board, "partition": partition, "palette": search}
         switch = QFrame()
         switch.setObjectName("switch")
@@ -67,7 +67,7 @@ class Toolbar(QFrame):
         buttons |= zip(_OF_TALKS, self._of_talks, strict=True)
         first = home, switch, undo, None, *self._of_talks, None
         parts = *first, writes, crash, partition, network, trace, rules, (search, 100)
-        row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
+        self._row = row_layout(self, *parts, margins=(GAP, 3, GAP, 0), spacing=4)
         for button in buttons.values():
             button.setMinimumWidth(_LEAST_WIDTH)
         typed.setObjectName("type-request")
@@ -110,15 +110,18 @@ class Toolbar(QFrame):
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        for button in {*self._buttons.values()} - {self._buttons["palette"]}:
-            set_style_property(button, "tight", self.width() < _ROOMY_WIDTH * word_scale())
+        is_tight = self.width() < _ROOMY_WIDTH * word_scale()
+        self._row.setSpacing(2 if is_tight else 4)
+        for button in {*self._buttons.values()}:
+            set_style_property(button, "tight", is_tight)
             # Until its style changes, a button remembers its size.
             QApplication.sendEvent(button, QEvent(QEvent.Type.StyleChange))
+        self._search.fit_text()
         self._fit()
 
     def _fit(self) -> None:
         """Leave room for the search. If necessary, omit what a menu, the page *Figure 2* or the stage has too."""
-        rules, search = self._buttons["rules"], self._buttons["palette"]
+        rules, search = self._buttons["rules"], self._search
         rules.setText(self._actions["rules"].iconText())
         room = self.width() - _SPACES - search.fontMetrics().horizontalAdvance(_SEARCH)
         room -= sum(button.sizeHint().width() for button in {*self._buttons.values()} - {search})
@@ -173,8 +176,11 @@ class _SearchField(QToolButton):
 
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Show the longest text that fits."""
         super().resizeEvent(event)
+        self.fit_text()
+
+    def fit_text(self) -> None:
+        """Show the longest text that fits."""
         widths = {}
         for text in self._texts:
             self.setText(text)
