@@ -60,12 +60,13 @@ class Tally(NamedTuple):
     hides_need: bool = False
     entry_index: int = 0
     counts_repeats: bool = False
-    includes_arriving: bool = False
+    arriving: int = 0
+    """The sender of the response about which a student decides, if the tally includes it."""
 
     @property
     def qualifier(self) -> str:
         """The words that tell whether the tally includes the response about which a student decides."""
-        return WITH_ARRIVING if self.includes_arriving else "so far"
+        return WITH_ARRIVING if self.arriving else "so far"
 
     @property
     def title(self) -> str:
@@ -80,7 +81,7 @@ class Tally(NamedTuple):
     @property
     def heading(self) -> str:
         """What two rows count. Below the bare index of a change, they would look like its members."""
-        if self.entry_index and self.hides_need and self.includes_arriving:
+        if self.entry_index and self.hides_need and self.arriving:
             return f"copies of {self.label}, counting this one"
         return f"copies of {self.title}" if self.entry_index else self.title
 
@@ -216,7 +217,7 @@ def _tally(moment: Moment, host: Host, count: QuorumCount, end: int) -> Tally:
     arriving = arriving_agreement(moment, count)
     index = count.number if count.what is Counted.COPIES else 0
     label = _CONFIRMED if hides_need and count.what is Counted.READ else label_of(count)
-    tally = Tally(host.id, label, (), hides_need, index, not count.is_plain, bool(arriving))
+    tally = Tally(host.id, label, (), hides_need, index, not count.is_plain, arriving)
     rows, titles = [], ("old", "new") if count.members.outgoing else (tally.title,)
     for title, group in zip(titles, count.groups, strict=True):
         senders = [at for at, nth in (*own, *others) if nth <= group.counted.count(at)]

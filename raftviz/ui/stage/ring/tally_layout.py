@@ -4,9 +4,11 @@ The layout decides both, and never the messages in flight. So a tally stands sti
 It gives way only to a waiting client whose curves cannot bend around it.
 """
 
+from collections.abc import Iterable
 from functools import lru_cache
-from itertools import permutations
+from itertools import chain, permutations, takewhile
 from math import inf
+from operator import attrgetter
 
 from raftviz.core.sim.members import ClusterRole
 from raftviz.raft.addresses import Address
@@ -81,11 +83,14 @@ def _best_place(
 ) -> TallyPlace | None:
     """Return the first place off all curves. If the clients' ``curves`` leave none, they pass behind the tally."""
     crossed = None
-    for place in tally_places(plan, tally):
-        if place.form.detail > detail or any(map(place.box.touches, taken)):
-            continue
+    places = (
+        place
+        for place in tally_places(plan, tally)
+        if place.form.detail <= detail and not any(map(place.box.touches, taken))
+    )
+    for place in places:
         if place.is_tight:
-            return crossed or place
+            return crossed or _off_arriving_curve(plan, tally, place, places)
         covers_words = any(place.box.touches(area.caption) for area in plan.sides)
         if (crossed and covers_words) or _is_on_curve(plan, tally.server, place.box):
             continue
@@ -93,6 +98,17 @@ def _best_place(
             return place
         crossed = crossed or place
     return crossed
+
+
+def _off_arriving_curve(
+    plan: RingLayout, tally: Tally, best: TallyPlace, others: Iterable[TallyPlace]
+) -> TallyPlace:
+    """Return a tight place that leaves room for the response about which a student decides, or else the best."""
+    if tally.arriving not in plan.servers:
+        return best
+    curves = (curve_of(plan, tally.arriving, tally.server),)
+    tight = chain([best], takewhile(attrgetter("is_tight"), others))
+    return next((place for place in tight if not _is_crossed(place.box, curves)), best)
 
 
 @lru_cache(maxsize=1024)
