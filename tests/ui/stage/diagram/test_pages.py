@@ -12,6 +12,7 @@ from raftviz.core.changes.change import INTERRUPTIONS
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.session.branch_index import Indexes
+from raftviz.core.sim.actions.types import Crash
 from raftviz.core.sim.host import shown_log
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Secrecy, Viewpoint
 from raftviz.ui.stage.diagram.events import drawn_events
@@ -302,6 +303,34 @@ def test_no_page_is_measured_again_at_an_earlier_width(monkeypatch):
     index.fitted_pages(end, (), 1300, HEIGHT, SIZES)
     monkeypatch.setattr(cutting, "filled_part", lambda *_: pytest.fail("measured again"))
     assert index.fitted_pages(end, (), 700, HEIGHT, SIZES) == narrow
+
+
+def forked_at(share):
+    """Return the end of a run of writes, and that of a branch in which S2 crashes after this share of it."""
+    session = after_script(f"raft 1; cluster 3 seed=1; run 400ms; {WRITES}".replace("; ", "\n"))
+    first = session.moment
+    session.seek(int(share * session.time_us))
+    session.dispatch(Crash(2))
+    session.advance_to(first.time_us)
+    return first, session.moment
+
+
+@pytest.mark.slow
+def test_a_branch_measures_no_page_that_its_parent_has_measured(monkeypatch):
+    indexes, (first, second) = Indexes(PageIndex), forked_at(0.8)
+    pages_of(first, 700, index=indexes.of(first.branch))
+    monkeypatch.setattr(cutting, "filled_part", lambda *_, **__: pytest.fail("measured again"))
+    at_fork = moment_at(second, second.branch.fork)
+    assert pages_of(at_fork, 700, index=indexes.of(second.branch))[2:]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("share", [0.3, 0.5, 0.7])
+@pytest.mark.parametrize("order", [1, -1])
+def test_the_pages_of_a_branch_do_not_depend_on_which_branch_was_shown_before(share, order):
+    indexes = Indexes(PageIndex)
+    for end in forked_at(share)[::order]:
+        assert pages_of(end, 700, index=indexes.of(end.branch)) == pages_of(end, 700)
 
 
 class TestManyFailedTerms:

@@ -96,6 +96,8 @@ class _Cutter:
         self._states: list[tuple[int, int, tuple[FailedTerms, ...]]] = [(-1, 0, ())]
         """After each event that changes them, the number of finished pages, and the gaps of the last page."""
         self._is_roomy = is_roomy
+        self.measured: dict[DiagramPage, float] = {}
+        """The part of its room that each tried page fills. Branches share it up to their fork."""
         self._rooms: list[float] = []
         """For each measured page, the estimated width of the events that fit."""
         self._drawn: list[DrawnEvent] = []
@@ -243,7 +245,7 @@ class PageIndex(DrawnEventIndex):
 
     def __init__(self, branch: Branch, parent: "PageIndex | None") -> None:
         super().__init__(branch, parent)
-        self._cutter_for = lru_cache(maxsize=4)(partial(_new_cutter, self.drawn_events))
+        self.cutter_for = lru_cache(maxsize=4)(partial(_new_cutter, self.drawn_events))
 
     def fitted_pages(
         self,
@@ -259,15 +261,24 @@ class PageIndex(DrawnEventIndex):
 
         If the diagram ``is_roomy``, a page ends before its labels would be shortened or leave their pills.
         """
+        room, conditions = width / sizes.font - _MARGINS, (height, sizes, now.secrecy, now.staging)
 
         def measure(page: DiagramPage) -> float:
-            scope = attrs.evolve(self.scope_of(page, now, violations), continues=True)
-            filled = filled_part(draft_of(scope).diagram(), width, height, sizes, is_roomy=is_roomy)
-            return filled if is_roomy else filled / _USABLE
+            known = self._owner_of(page).cutter_for(room, conditions, is_roomy=is_roomy).measured
+            if page not in known:
+                scope = attrs.evolve(self.scope_of(page, now, violations), continues=True)
+                diagram = draft_of(scope).diagram()
+                known[page] = filled_part(diagram, width, height, sizes, is_roomy=is_roomy)
+            return known[page] if is_roomy else known[page] / _USABLE
 
-        conditions = height, sizes, now.secrecy, now.staging
-        cutter = self._cutter_for(width / sizes.font - _MARGINS, conditions, is_roomy=is_roomy)
-        return cutter.pages(now.count, measure)
+        return self.cutter_for(room, conditions, is_roomy=is_roomy).pages(now.count, measure)
+
+    def _owner_of(self, page: DiagramPage) -> "PageIndex":
+        """Return the index of the oldest branch that has all events of a page."""
+        index = self
+        while index.parent and page.events.stop <= index.branch.fork:
+            index = index.parent
+        return index
 
     def _drawn_events_of(self, page: DiagramPage) -> Iterator[DrawnEvent]:
         first = page.events.start
