@@ -10,6 +10,7 @@ from shiboken6 import isValid
 
 from raftviz.core.session.undo import EditError
 from raftviz.system.generators import result_of
+from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
 from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.slides.chapter_draft import ChapterStory, TalkDraft
@@ -46,12 +47,13 @@ class ChapterStrip(Dialog):
         self.all_steps, self.message = CheckBox(""), text_label()
         self.picture, self.row = ScaledPicture(), StopRow(context, self._story(), self)
         tip = "Choose whether the slide pauses at this step."
+        save_tip = native_keys("Save the run with its slides (Ctrl+S).")
         self.buttons = buttons = {
             "leave-out": push_button("", self._toggle_step, tip=tip),
             "undo": push_button("Undo", self._undo),
             "redo": push_button("Redo", self._redo),
             "done": push_button("Done", self.accept),
-            "save": push_button("Save", self._save, tip="Save the run with its slides (Ctrl+S)."),
+            "save": push_button("Save", self._save, tip=save_tip),
             "present": push_button("Present", self._present),
         }
         for name, button in buttons.items():
