@@ -14,6 +14,7 @@ from raftviz.tools.search.random.odd_servers import _lose_data, _read_with_slow_
 from raftviz.tools.search.random.random_user import KINDS, RandomSource
 from raftviz.tools.search.random.run_generator import PLAIN_RUNS, generate_run
 from raftviz.tools.search.run_plan import NO_VARIANT, PlanRunner, SearchGoal
+from tests.core.sim.links.site_campaign import session_with_sites
 from tests.core.sim.move_campaign import any_move, random_session
 from tests.core.sim.worlds import do, led_by
 
@@ -42,7 +43,8 @@ def test_campaigns_use_all_actions_except_bugs():
         do(world, "backup S1", "backup S2")
         for make in (*odd_servers._MOVES, _lose_data, odd_servers._back_up):
             used |= {type(act) for act in make(RandomSource(KeyedRandom(1), number), world)}
-    sessions = (random_session(seed, choose=any_move) for seed in range(8))
+    sessions = [random_session(seed, choose=any_move) for seed in range(8)]
+    sessions += map(session_with_sites, range(3))
     records = [record for session in sessions for record in session.branch.records()]
     used |= {
         type(record.event.act) for record in records if isinstance(record.event, ActionPerformed)

@@ -12,6 +12,8 @@ from raftviz.core.sim.server_settings import timing_warning
 from raftviz.core.sim.settling import longest_silence_us
 from raftviz.core.sim.units import ms
 from raftviz.core.sim.world import World
+from tests.core.sim.links.site_campaign import session_with_sites
+from tests.core.sim.move_campaign import faults_of
 from tests.core.sim.placements import THREE_SITES, TWO_SITES, placed, sites_of
 from tests.core.sim.worlds import do, note_of, run
 
@@ -197,3 +199,9 @@ def test_sites_too_far_apart_for_an_election_are_no_violation_of_liveness() -> N
 def test_a_round_trip_can_be_varied() -> None:
     sites = sites_of(THREE_SITES).with_round_trip("Rome", "Oslo", ms(7))
     assert (sites.round_trip_us("Oslo", "Rome"), len(sites.round_trips)) == (ms(7), 3)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(8))
+def test_random_faults_of_sites_under_a_load_do_no_harm(seed):
+    assert [*faults_of(session_with_sites(seed))] == []
