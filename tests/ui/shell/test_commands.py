@@ -36,6 +36,7 @@ from tests.ui.user import ManualClock, Person
 pytestmark = pytest.mark.long
 
 SETTINGS = Settings(servers=9, members=7, seed=4, requests_us=ms(20), options=Options(batch=3))
+SITES = "raft 2\ncluster 3\nsite Oslo S1 S2\nsite Rome S3\nround-trip Oslo Rome 30ms\n"
 FOUND = SearchFinding(found=True, variant="vote_not_persisted", session="raftviz 1\n")
 
 
@@ -147,6 +148,8 @@ def situations(person: Person, folder: Path) -> Iterator[None]:
     yield
     yield from layouts(person)
     yield from panels(person)
+    person.window.controller.open(played(SITES))
+    yield
     yield from lessons(person)
     yield from homework(person, folder)
     person.window.filing.let_go()

@@ -115,7 +115,8 @@ def check_wrong_answer(person, answer, path):
     assert story.has_bad_luck == (story.has_premise or "bad luck:" in str(story.run.texts).lower())
     assert window.close()
     stored = ProgressStore(path)
-    assert stored.answers(run.lesson.ids)[question.id] is False
+    # A wrong guess stays out of the student's score, but homework still gets its value.
+    assert stored.answers(run.lesson.ids).get(question.id) is (None if question.is_guess else False)
     assert first_value(stored, run.lesson, question) == answer
 
 
