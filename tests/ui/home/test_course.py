@@ -120,6 +120,11 @@ def test_after_all_lessons_exercises_and_challenges_the_cases_follow() -> None:
     assert suggested(store, find_lesson(course.lessons[-1].name)) == (names_in(CASES)[0], 0)
 
 
+def test_a_look_at_a_case_that_comes_too_early_does_not_replace_the_first_lesson() -> None:
+    store = ProgressStore()
+    assert suggested(store, find_lesson(names_in(CASES)[0])) == suggested(store)
+
+
 def test_nothing_is_suggested_if_only_hunts_are_left() -> None:
     store = having_finished(found.name for found in shipped_summaries() if found.part != BUG_HUNTS)
     solve_exercises(store)

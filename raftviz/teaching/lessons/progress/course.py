@@ -269,13 +269,16 @@ class Course:
         This is the lesson ``last_opened``, until the student reaches its end or ``is_leaving`` it.
         If the student has opened something else since, prefer a lesson that the student has begun.
         A lesson that the student has left out comes before a new one with a higher number.
-        *Write Raft* follows the last lesson.
+        *Write Raft* follows the last lesson. A look at a case that comes too early changes nothing.
         """
         last = self._item_of(last_opened)
         if last is not None and last.ids.name in self._unlisted:
             last = None
         if last is not None and not (is_leaving or last.has_reached_end):
-            return self._without_gap(last)
+            needed = self.needed_lessons.get(last.ids.name)
+            if needed is None or needed.has_reached_end or last.is_begun:
+                return self._without_gap(last)
+            last = None
         name = last.ids.name if last else ""
         first = map(self._item, self._successors(name)) if last else self._begun()
         rest = sorted(self._shipped, key=lambda found: found.part == FURTHER_TOPICS)
