@@ -9,18 +9,22 @@ import pytest
 
 from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.properties.properties import LINEARIZABILITY
+from raftviz.core.session.branch_index import Indexes
 from raftviz.core.sim.clients.client import Client
 from raftviz.core.sim.secrecy.rules import NO_SECRETS, Phase
 from raftviz.core.sim.units import NEVER
 from raftviz.ui.stage.diagram.drawing.words import sheet_description
+from raftviz.ui.stage.diagram.events.answer_draft import draft_of
 from raftviz.ui.stage.diagram.events.comparison import compared
 from raftviz.ui.stage.diagram.events.counts import UNCONFIRMED
 from raftviz.ui.stage.diagram.events.scope import DiagramScope
 from raftviz.ui.stage.diagram.layout.growth import shown_bars
+from raftviz.ui.stage.diagram.layout.pages import DiagramPage, PageIndex
 from tests.core.sim.whiteboards import board, play
 from tests.ui.stage.diagram.answers import scope_for
 from tests.ui.stage.diagram.sheets import (
     WHOLE_WIDTH,
+    after_script,
     labels_of,
     moment_at,
     scope_of,
@@ -203,3 +207,15 @@ def test_the_words_of_a_request_do_not_cover_those_of_its_repeats(width):
     words = [[*bar.words.values()] for panel in sheet.panels for bar in panel.places.bars]
     assert words
     assert all(box.x + box.w <= after.x + 0.01 for own in words for box, after in pairwise(own))
+
+
+def test_a_request_after_a_quiet_time_begins_after_the_gap():
+    script = "raft 2; cluster 3 reads=index; run 1s; request x=1; run 1s; request get x; run 99ms"
+    end = after_script(script.replace("; ", "\n")).moment
+    scope = Indexes(PageIndex).of(end.branch).scope_of(DiagramPage(range(end.count)), end)
+    diagram = draft_of(scope).diagram()
+    gaps = [mark.covered for mark in diagram.marks if mark.covered]
+    asked = [bar.attempts[0].number for bar in diagram.bars]
+    assert gaps
+    assert asked
+    assert not any(number in gap for number in asked for gap in gaps)

@@ -133,7 +133,8 @@ class TimedDraft(DiagramDraft):
         end, branch = self.scope.end, self.scope.end.branch
         least_us = end.history.settings.election_timeout_us[0]
         spots = Diagram(self.scope, self.since, {}, (*self.marks,), (*self.arrows,)).spots
-        drawn = sorted({number for number, _ in spots})
+        of_clients = (event.number for bar in self._bars for event in bar.events)
+        drawn = sorted({at for at, _ in spots} | {at for at in of_clients if at >= self.since})
         if any(it.events.start < min(drawn, default=end.count) for it in self.scope.skipped):
             drawn.insert(0, self.since - 1)
         for left, right in pairwise((*drawn, end.count)):
