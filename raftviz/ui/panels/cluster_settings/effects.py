@@ -67,12 +67,13 @@ class Effects:
 
     def requests_text(self, moment: Moment) -> str:
         """Return how long the current request has waited, and the last response times, the latest first."""
-        parts = [duration_words(took_us) for took_us in self.took_us]
+        times = [duration_words(took_us) for took_us in reversed(self.took_us)]
         clients = moment.state.clients.values()
         if sent := [client.operation.invoked_us for client in clients if client.operation]:
             waited = duration_words(max(0, moment.time_us - min(sent)))
-            parts = [*parts[1 - _REQUESTS :], f"waiting for {waited}"]
-        return ", ".join(reversed(parts)) or "no writes yet"
+            earlier = ", ".join(times[: _REQUESTS - 1])
+            return f"waiting for {waited}" + (f" (before: {earlier})" if earlier else "")
+        return ", ".join(times) or "no writes yet"
 
     def leader_text(self, moment: Moment) -> str:
         """Return the leader, and for which part of the time the cluster had a leader."""
