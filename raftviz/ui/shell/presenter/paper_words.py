@@ -50,6 +50,8 @@ class FigureBoxView(QWidget):
 
     @guarded
     def paintEvent(self, event: QPaintEvent) -> None:  # noqa: ARG002
+        if self.box is None:
+            return
         with QPainter(self) as painter:
             paint_box(painter, QRectF(self.rect()), self.document, self._window.theme)
 

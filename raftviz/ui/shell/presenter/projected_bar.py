@@ -1,6 +1,6 @@
 """Puts the buttons for unplanned questions below a slide, in the size of its text."""
 
-from PySide6.QtCore import QEvent, QObject, QPoint, QRect, Qt, QTimer
+from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QRect, Qt, QTimer
 
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.panels.compare.controller import CompareController
@@ -161,6 +161,9 @@ class ProjectedBar(WhatIfBar):
         window, height = self._window, self.minimumHeight()
         extra = height - self.line.height() if height and self._is_used else 0
         window.caption_widget.lend_height(extra)
+        # The caption is nested more deeply. If its layouts lagged behind ours, the stage would jump.
+        for parent in (window.caption_widget.parentWidget(), window.below_stage):
+            QCoreApplication.sendPostedEvents(parent, QEvent.Type.LayoutRequest)
         was_above, self._is_above = self._is_above, bool(height) and not self._is_used
         if self._is_above:
             window.places.put_below_all(self)
