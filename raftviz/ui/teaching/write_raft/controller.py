@@ -90,13 +90,14 @@ class LabController(QObject):
 
     # Show an exercise
 
-    def show(self) -> None:
-        """Begin *Write Raft* with the student's file. From a lesson, offer the way back."""
+    def show(self, *, leads_back: bool = False) -> None:
+        """Begin *Write Raft* with the student's file. If it ``leads_back``, offer to return to a lesson."""
         activities = self._activities
         left = activities.current
         activities.begin_exercise()
         if left is not Activity.EXERCISE:
-            self._origin = activities.last(left) if left in LESSON_ACTIVITIES else None
+            is_detour = leads_back and left in LESSON_ACTIVITIES
+            self._origin = activities.last(left) if is_detour else None
         self._context.show_panel(PanelId.WRITE_RAFT)
         self.open_usual_file()
         self.changed.emit()
@@ -106,7 +107,7 @@ class LabController(QObject):
         self.close_check()
         self.choose(rule)
         self._bug = (rule, variant) if variant else None
-        self.show()
+        self.show(leads_back=True)
         if self.duels.cluster.is_shown:
             self.duels.end()
 
