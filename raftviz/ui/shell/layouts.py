@@ -293,13 +293,10 @@ class Layouts(QObject):
 
     def _show_places(self) -> None:
         window, arrangement = self._window, self._arrangement
-        window.places.show_frames(has_stage=self._has_stage, has_comparison=self._is_comparing)
-        run, wide = self._shown_run, arrangement.wide
-        has_run = self._has_stage and (run is None or run.lesson.has_cluster)
-        is_covered = wide is not None and wide != PanelId.WHY and arrangement.covers_stage(wide)
-        can_act = (has_run and not self._is_watching_attack) or self._is_comparing
-        window.toolbar.show_actions(has_cluster=can_act and not is_covered)
-        self.fit()
+        with window.stage.batch():  # The stage passes through sizes that nobody sees.
+            window.places.show_frames(has_stage=self._has_stage, has_comparison=self._is_comparing)
+            self._show_cluster_actions()
+            self.fit()
         self._show_panels()
         self._let_esc_close_page()
         if arrangement.is_diagram_large != self._is_diagram_large:
@@ -307,6 +304,14 @@ class Layouts(QObject):
             mode = Mode("Shrink diagram", lambda: self._is_diagram_large, self.toggle_diagram_size)
             window.context.modes.enter(mode, has_hint=True)
             window.context.update_actions()
+
+    def _show_cluster_actions(self) -> None:
+        arrangement = self._arrangement
+        run, wide = self._shown_run, arrangement.wide
+        has_run = self._has_stage and (run is None or run.lesson.has_cluster)
+        is_covered = wide is not None and wide != PanelId.WHY and arrangement.covers_stage(wide)
+        can_act = (has_run and not self._is_watching_attack) or self._is_comparing
+        self._window.toolbar.show_actions(has_cluster=can_act and not is_covered)
 
     def _show_panels(self) -> None:
         window, arrangement = self._window, self._arrangement

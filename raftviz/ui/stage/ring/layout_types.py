@@ -136,6 +136,11 @@ class SiteArea(NamedTuple):
         """Return whether a point is inside the outline."""
         return all(edge.side(x, y) >= 0 for edge in self.edges)
 
+    def touches(self, box: Box) -> bool:
+        """Return whether a box crosses the outline or lies inside it."""
+        crosses = any(map(box.meets, self.outline, self.outline[1:] + self.outline[:1]))
+        return crosses or self.contains(*box.at(0.5, 0.5))
+
 
 class RoundTripLabel(NamedTuple):
     """The round trip between the two sites, on whose edges the ``ends`` are, or else a list of several. ``words`` is a sentence."""

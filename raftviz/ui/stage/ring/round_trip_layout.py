@@ -4,7 +4,7 @@ Those of sites that aren't neighbors, and those without room, are listed below t
 """
 
 from collections.abc import Iterator, Sequence
-from functools import partial
+from functools import cache, partial
 from itertools import pairwise, product
 from math import dist
 
@@ -41,13 +41,14 @@ def with_round_trips(
     """Return the layout with a label for each round trip that has room, and the other round trips."""
     missing = []
     for trip in trips:
+        is_free = cache(partial(_is_free, plan))  # Many places are pushed to the same edge.
         places = [
             (*place, before, after)
             for before, after in pairwise(plan.sites + plan.sites[:1])
             if {before.name, after.name} == {trip.one, trip.other}
             for place in _places(plan, trip, before, after)
         ]
-        free = (place for place in sorted(places) if _is_free(plan, place[2]))
+        free = (place for place in sorted(places) if is_free(place[2]))
         if found := next(free, None):
             _, lines, box, before, after = found
             ends = _end(before, box.at(0.5, 0.5)), _end(after, box.at(0.5, 0.5))
@@ -93,8 +94,7 @@ def _is_free(plan: RingLayout, box: Box) -> bool:
     return (
         plan.is_free(box)
         and not any(box.touches(plan.crown_room(server)) for server in plan.servers)
-        and not any(box.meets(edge[:2], edge[2:]) for area in plan.sites for edge in area.edges)
-        and not any(area.contains(*box.at(0.5, 0.5)) for area in plan.sites)
+        and not any(area.touches(box) for area in plan.sites)
     )
 
 

@@ -80,11 +80,13 @@ def site_layout(
         )
         rest = room._replace(h=room.h - label.box.h - _PADDING) if label else room
         wanted = [trip for trip in site_map.round_trips if trip not in listed]
-        attempts = (
-            with_round_trips(_arranged(plan, sites, upper, rest, inset * font), wanted)
-            for inset in _INSETS
-            if not inset or room.w >= (_NARROWEST_RING + 2 * inset) * font
-        )
+        attempts = []
+        for inset in _INSETS:
+            if not inset or room.w >= (_NARROWEST_RING + 2 * inset) * font:
+                ring = _arranged(plan, sites, upper, rest, inset * font)
+                attempts.append(with_round_trips(ring, wanted))
+            if not attempts[-1][1]:
+                break
         best, missing = min(attempts, key=lambda attempt: len(attempt[1]))
         if not missing:
             break
