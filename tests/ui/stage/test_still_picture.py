@@ -65,15 +65,21 @@ class Places:
     def note(self, step, name) -> None:
         QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         stage = self._window.stage
+        if stage.shows_diagram:  # The cards that come back are a new picture.
+            self._first.clear()
         if not stage.isVisible() or stage.shows_diagram:
             return
         plan, grid = stage.canvas.picture.plan, stage.logs.grid
         parts = [(it.mapTo(self._window, QPoint()), it.size()) for it in (stage.canvas, stage.logs)]
         cards = [grid.card(at) for at in grid.places.visible]
-        # In a partition, servers can swap their places.
-        places = parts, plan.radius, sorted(plan.servers.values()), cards, grid.shape.small
         # A counterexample can have a cluster of another size.
-        if self._first.setdefault((step, len(plan.servers)), places) != places:
+        scene, sites = (step, len(plan.servers)), tuple(len(area.servers) for area in plan.sites)
+        places = {
+            scene: (parts, cards, grid.shape.small),
+            # In a partition, servers can swap their places. Moving one to another site changes the ring.
+            (scene, sites): (plan.radius, sorted(plan.servers.values())),
+        }
+        if any(self._first.setdefault(key, own) != own for key, own in places.items()):
             self.moved.append((step, name))
 
 
