@@ -159,8 +159,7 @@ class Places(QWidget):
             frame.show()
         self._left.setVisible(has_stage or has_comparison or wide is not None)
         self.column.setVisible(bool(column))
-        if not column:
-            self.across.refresh()  # Otherwise, a new page would first be narrower by the handle.
+        self.across.refresh()  # Otherwise, a panel's first width would be off by the handle.
         set_style_property(self.column, "beside", not self._left.isHidden())
         # The text of a lesson needs the whole height of the window.
         layout = self._left_layout if arrangement.situation.has_text else self._layout
