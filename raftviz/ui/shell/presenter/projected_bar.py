@@ -98,6 +98,9 @@ class ProjectedBar(WhatIfBar):
         """Cover the text of the slide, so that the picture keeps its place and its size."""
         room = self._text_room
         height = card.fit(room.size(), self._points)
+        if height > room.bottom() + 1:  # A long list in a narrow column would leave the screen.
+            room.setLeft(min(room.left(), self._window.width() // 2))
+            height = card.fit(room.size(), self._points)
         room.setTop(min(room.top(), room.bottom() + 1 - height))
         card.setGeometry(room)
 

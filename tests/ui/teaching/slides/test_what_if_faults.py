@@ -14,8 +14,8 @@ from raftviz.core.sim.actions.types import Crash, Deliver, Drop
 from raftviz.ui.teaching.lessons.polls.answer_rows import AnswerRow
 from raftviz.ui.teaching.slides.slide_show import SlideShow
 from raftviz.ui.teaching.slides.what_if.detours import SEVERAL_LOST
-from tests.ui.teaching.slides.class_window import next_stop, one_screen, person
-from tests.ui.teaching.slides.what_if_bar import choose, click, offered, present
+from tests.ui.teaching.slides.class_window import next_stop, one_screen, person, resize
+from tests.ui.teaching.slides.what_if_bar import bar_of, choose, click, offered, present
 from tests.ui.user import Person
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("one_screen")]
@@ -92,6 +92,19 @@ def test_messages_before_the_slide_are_not_offered(
     choose(person.window, "Other messages…")
     titles += [button.text() for button in offered(person.window)]
     assert all("RequestVote S4" in title for title in titles if "→" in title)
+
+
+def test_a_long_list_of_choices_stays_on_the_screen(person: Person, tmp_path: Path, qtbot) -> None:
+    poll = "```{predict} Who wins?\n- [x] S4\n- [ ] S5\n```\n"
+    begin(person, tmp_path, ELECTION.replace("cluster 5", "cluster 9"), "ask: second", poll)
+    resize(person, 1024, 600)
+    click(person, "what-if")
+    card = bar_of(person).choices
+    QTest.keyClicks(card, "lost")
+    qtbot.waitUntil(lambda: len(card.buttons) > 1)
+    QApplication.processEvents()
+    assert len(card.buttons) > 5
+    assert person.window.rect().contains(card.geometry())
 
 
 class TestThreeDrops:
