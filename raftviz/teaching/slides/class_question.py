@@ -90,10 +90,16 @@ class ClassQuestion:
 
     def what_if(self, value: float) -> str:
         """Return the title above the story of an answer."""
+        return f"What if the answer is {self._quoted(value)}?"
+
+    def verdict_title(self, value: float) -> str:
+        """Return the title above the verdict on an answer that no server follows."""
+        is_wrong = value in self.wrong_answers
+        return f"Why not {self._quoted(value)}?" if is_wrong else self.what_if(value)
+
+    def _quoted(self, value: float) -> str:
         answer = answer_prose(self.question, value)
-        if not (answer.startswith("“") and answer.endswith("”")):
-            answer = f"“{answer}”"
-        return f"What if the answer is {answer}?"
+        return answer if answer.startswith("“") and answer.endswith("”") else f"“{answer}”"
 
     def verdict(self, value: float) -> str:
         """Say whether an answer is right, and why."""

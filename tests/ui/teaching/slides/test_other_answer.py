@@ -11,7 +11,7 @@ from raftviz.teaching.slides.stop_choices import read_choices
 from raftviz.ui.teaching.slides.editor.opening import edit_slide
 from raftviz.ui.teaching.slides.slide_show import SlideShow
 from raftviz.ui.teaching.slides.talk_texts import PLAYS_STORY
-from raftviz.ui.teaching.slides.what_if.other_answer import other_answer
+from raftviz.ui.teaching.slides.what_if.other_answer import other_answer, try_clicked_answer
 from tests.teaching.slides.decision_slides import deciding
 from tests.ui.teaching.slides.class_votes import (
     DECISION,
@@ -267,6 +267,14 @@ def test_the_wrong_rule_is_no_caption_of_rafts_run(person: Person, tmp_path: Pat
             )
         )
     assert shown == [(True, True), (False, False), (True, True)]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shipped", "one_screen")
+def test_rafts_run_is_not_headed_as_the_outcome_of_a_wrong_answer(person: Person) -> None:
+    show = present_slide(person, "Figure 8: When leaders crash", -1)
+    try_clicked_answer(show, *asked_question(show.visible_slide).wrong_answers)
+    assert person.window.headline.text() == "Why not “Yes”?"
 
 
 @pytest.mark.usefixtures("one_screen")

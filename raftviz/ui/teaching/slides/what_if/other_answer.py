@@ -48,6 +48,6 @@ def _try_answer(show: SlideShow, asked: ClassQuestion, value: float) -> None:
             detours.show(Detour(slide.session), title, SEARCHING)
         detours.player.find(following_answer(asked, value), partial(detours.tell, title=title))
     elif slide.shows_cluster and not slide.session.is_recording:
-        detours.show(Detour(slide.session), title, asked.verdict(value))
+        detours.show(Detour(slide.session), asked.verdict_title(value), asked.verdict(value))
     else:
         detours.refused.emit(asked.verdict(value))
