@@ -106,7 +106,7 @@ def _of_further_harm(harm: Violation, decision: OpenDecision) -> tuple[str, str]
         )
     if not decision.execution:
         return (
-            f"You kept entry {harm.index}, but the snapshot replaced the entry before it. That violates Log Matching.",
+            f"Keeping entry {harm.index} violates Log Matching, because the snapshot replaced the entry before it.",
             "Nothing in your log conflicts with the snapshot.",
         )
     command = decision.execution.command.text

@@ -544,7 +544,9 @@ def is_not_stale(run):
     return not is_stale(run)
 
 
-@says("You kept entry <number>, but the snapshot replaced the entry before it")
+@says(
+    "Keeping entry <number> violates Log Matching, because the snapshot replaced the entry before it"
+)
 def follows_other_entries(run, index):
     old, new = run.decision.server.log, run.servers[run.me].log
     return new[index] == old[index] and new.term_at(index - 1) != old.term_at(index - 1)
@@ -721,7 +723,7 @@ def changes_only_the_term(run):
 @says("That means a server without this entry can't win an election")
 @says("Raft waits anyway to keep its rule simple|This is what Raft does")
 @says("That only protects the entry as long as the membership doesn't change")
-@says("In another run, a commit could depend on your copy|That violates Log Matching")
+@says("In another run, a commit could depend on your copy")
 @says("Entries like these can only differ if a rule is broken")
 @says("After that, the cluster recovers")
 def names_nothing(run):
