@@ -69,8 +69,13 @@ _PAGE_SCREEN = """
 const texts = (selector) => [...document.querySelectorAll(selector)].filter(e => !e.hidden).map(e => e.textContent);
 const later = () => document.querySelector('[name=later]:enabled');
 if (texts('#go')[0] === 'Pause' || texts('.own-story').length) while (later()) later().click();
+// After a wrong decision, the window has only the first sentence of the outcome, and calls no answer unsafe.
+const told = [
+  ...texts('.own-story li'), ...texts('.own-story .outcome').map(text => text.split(/(?<=[.]) /)[0]),
+  ...texts('.own-story .judged:not(.broken)'),
+];
 return [
-  texts('.story h2').join(), texts('.own-story li, .outcome, .judged'), texts('.asked').join(), texts('.question .choices button'),
+  texts('.story h2').join(), texts('.own-story').length ? told : texts('.outcome, .judged'), texts('.asked').join(), texts('.question .choices button'),
   texts('.confirm:enabled, .lead, .later, #go:enabled'), texts('.sentence').join(),
   [...document.querySelectorAll('.verdict:has(.reason)')].map(verdict =>
     [...verdict.querySelectorAll('.reason, .reason ~ *')].map(e => e.textContent).join(' ').trim()),
@@ -104,10 +109,14 @@ def verdict_of(card: PredictCard | VerdictCard) -> str:
 
 
 def story_of(card: MistakeCard) -> list[str]:
-    """Return the sentences of a wrong decision that has played, its outcome and its verdict."""
-    view = card.findChild(ConsequenceView)
-    verdict = view.findChild(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)
-    return [*filter(None, (*view.story.sentences, view.story.outcome.text(), verdict.text()))]
+    """Return the sentences of a wrong decision that has played, its outcome, and its verdict if it's safe."""
+    view = card.view
+    labels = view.findChildren(QLabel, options=Qt.FindChildOption.FindDirectChildrenOnly)
+    others = view.premise, view.sentence, view.outcome, view.cause
+    verdicts = [f"✗ {label.text()}" for label in labels if label not in others]
+    for _ in range(2):  # Only the diagram has the list of moves.
+        view.link.click()
+    return [*view.story.sentences, view.outcome.text(), *verdicts]
 
 
 def explanation_of(card: DecidedCard) -> str:

@@ -150,7 +150,8 @@ def test_a_wrong_decision_plays_up_to_both_endings(tablet):
     tablet.tap(".question button", "Yes")
     tablet.answer()
     tablet.wait_until(lambda: tablet.texts(".own-story .judged.broken"))
-    tablet.click(".lead")
+    assert tablet.text(".lead") == "Continue with Raft's answer"
+    tablet.click(".compare")
     assert tablet.texts(".ending-diagram canvas")
     tablet.click("[name=cards-or-diagram]")
     assert len(tablet.texts(".endings canvas")) == 2

@@ -324,7 +324,9 @@ class StepView {
       this.textCard.scrollTop = this.textCard.scrollHeight;
       this.offer(this.links.nextText, null);
     };
-    playWrongDecision(this.stage, this.ownStory(part), { question: part.question.text, lead, goOn });
+    const story = this.ownStory(part);
+    const endsOnPicture = Boolean(story.words.verdict);
+    playWrongDecision(this.stage, story, { question: part.question.text, lead, goOn, endsOnPicture });
   }
 
   /** Lead through what another answer to the part `at` causes: a decision's `consequence`, or a `belief`. */
