@@ -167,7 +167,7 @@ def test_a_phone_shows_the_ring_and_the_cards_whole(page):
 def test_a_picture_that_is_too_wide_says_so(page):
     choose(page, "No")
     page.click(".lead")
-    page.click(".lead")
+    page.click(".compare")
     assert page.texts(".ending-diagram.cut-off")
 
 
