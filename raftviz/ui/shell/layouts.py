@@ -293,7 +293,7 @@ class Layouts(QObject):
 
     def _show_places(self) -> None:
         window, arrangement = self._window, self._arrangement
-        with window.stage.batch():  # The stage passes through sizes that nobody sees.
+        with window.stage.resizing():  # The stage passes through sizes that nobody sees.
             window.places.show_frames(has_stage=self._has_stage, has_comparison=self._is_comparing)
             self._show_cluster_actions()
             self.fit()

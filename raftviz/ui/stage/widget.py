@@ -67,6 +67,7 @@ class Stage(QWidget):
         self._frame: StageFrame | None = None
         self._beside_ring = lru_cache(maxsize=1)(beside_ring)
         self._open_batches = 0
+        self._is_resizing = self._has_new_size = False
         self.canvas, self.logs = ClusterCanvas(), LogsView()
         for part in (self.canvas, self.logs):
             part.setParent(self)
@@ -108,6 +109,21 @@ class Stage(QWidget):
                 self._place_parts()
             else:
                 self._show_frame(is_resized=True)
+
+    @contextmanager
+    def resizing(self) -> Iterator[None]:
+        """Lay out only the last size that the stage gets in a block, and nothing if it gets none."""
+        was_resizing, self._is_resizing = self._is_resizing, True
+        try:
+            yield
+        finally:
+            self._is_resizing = was_resizing
+            self._follow_size()
+
+    def _follow_size(self) -> None:
+        if self._has_new_size and not self._is_resizing:
+            self._has_new_size = False
+            self._place_parts()
 
     def begin_scene(self) -> None:
         """Show that the picture does not follow from the previous one."""
@@ -339,7 +355,8 @@ class Stage(QWidget):
     @guarded
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Divide the new size between the ring and the logs."""
-        self._place_parts()
+        self._has_new_size = True
+        self._follow_size()
         super().resizeEvent(event)
 
     def _place_parts(self) -> None:
