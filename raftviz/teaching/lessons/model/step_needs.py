@@ -128,7 +128,7 @@ def _tools_for(act: object) -> list[str]:
     if isinstance(act, acts.Request) and act.command.partition(" ")[0] == "get":
         return ["read-from"]
     if isinstance(act, acts.Wake) and act.target:
-        return []  # The client itself has the button *Ask again*.
+        return []  # The client itself has the button *Retry*.
     return [id_ for id_, kinds in _TOOLS.items() if isinstance(act, kinds)]
 
 
