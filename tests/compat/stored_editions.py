@@ -3,6 +3,7 @@
 The release 0ecc9d418 has written edition 12 in ``homework-12``, 617546f48 edition 13, 91967e0ec edition 14, and
 f08607112 edition 15.
 To test a further edition, store files with the same names, and add its number to ``EDITIONS``.
+Edition 16, which 8950c632a has written, has only one sample of each kind of work, so it isn't among them.
 """
 
 import json
