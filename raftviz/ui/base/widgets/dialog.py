@@ -119,9 +119,15 @@ def _size_of(layout: QLayout, least: QSize) -> QSize:
 Answer = tuple[str, str, Callable[[], object]]
 """An answer that the user can choose: its id, the text of its button, and the function to call."""
 
+_DESTRUCTIVE = ("discard", "replace")
+"""The ids of answers that delete a user's work."""
+
 
 class ConfirmDialog(ScrollingDialog):
-    """Asks the user a question with several answers. The Esc key chooses the last answer."""
+    """Asks the user a question with several answers.
+
+    Esc chooses the last answer. Enter chooses the first, or the last if the first would delete a user's work.
+    """
 
     def __init__(
         self, question: str, details: str, answers: Sequence[Answer], parent: QWidget | None = None
@@ -143,8 +149,9 @@ class ConfirmDialog(ScrollingDialog):
             button.clicked.connect(lambda _=False, answer=answer: self._choose(answer))
             self.buttons.append(button)
         self.fill(text_label(question, bold=True), text_label(details), foot=(row,))
-        self.buttons[0].setDefault(True)
-        self.buttons[0].setFocus()
+        default = self.buttons[-1 if answers[0][0] in _DESTRUCTIVE else 0]
+        default.setDefault(True)
+        default.setFocus()
         self.finished.connect(self._finish)
 
     def _choose(self, answer: Callable[[], object]) -> None:

@@ -9,6 +9,7 @@ import attrs
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFileDialog, QWidget
 
+from raftviz.system.unused_path import unused_path
 from raftviz.system.word_lists import listed
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog
 
@@ -33,7 +34,8 @@ class SaveDialog:
     """Whether the suffix must match the file type even if the format is raftviz's own."""
 
     def open(self, suggestion: Path, kind: str = "") -> None:
-        """Show the dialog. ``kind`` is the file type that is selected at first."""
+        """Show the dialog, which never suggests an existing file. ``kind`` is the file type selected at first."""
+        suggestion = unused_path(suggestion, _suffix_of(kind or next(iter(self.kinds))))
         # No default suffix is set. Qt would add it after the system's dialog has asked about the name without it.
         dialog = QFileDialog(self.parent, self.title, str(suggestion.parent), ";;".join(self.kinds))
         dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
 
 from raftviz.files.output_file import OutputFile
 from raftviz.system.atomic_write import write_atomically
+from raftviz.system.unused_path import unused_path
 from raftviz.system.word_lists import listed
 from raftviz.teaching.exams import exam as exams
 from raftviz.teaching.exams.exam_file import exam_path, read_exam
@@ -193,9 +194,10 @@ class ExamDialog(Dialog):
 
     def ask_to_save(self) -> None:
         """Ask for the file of the sheets, and save the exam."""
-        self._context.ask_for_new_file(
-            "Save exam", "PDF (*.pdf)", str(self._saved), self.save, self
-        )
+        self._ask_for_file(self._saved)
+
+    def _ask_for_file(self, sheets: Path) -> None:
+        self._context.ask_for_new_file("Save exam", "PDF (*.pdf)", str(sheets), self.save, self)
 
     def save(self, path: Path) -> None:
         """Save the exam, the sheets and the key. The file dialog has asked only about the sheets."""
@@ -204,7 +206,9 @@ class ExamDialog(Dialog):
         beside = (file for file in files if file.path != path and file.path.exists())
         if existing := [file.path.name for file in beside if not file.is_writable()]:
             replace = ("replace", "Replace", partial(self._write, path, files))
-            answers = (replace, ("cancel", "Cancel", lambda: None))
+            other = unused_path(exam_path(path)).with_suffix(path.suffix)
+            rename = ("rename", "Choose another name…", partial(self._ask_for_file, other))
+            answers = (rename, replace, ("cancel", "Cancel", lambda: None))
             details = (
                 "The exam file and answer key are saved next to the PDF. If you overwrite a different exam, "
                 "you won't be able to reprint it."

@@ -1,9 +1,8 @@
 """Opens class plans, changes their slides, and saves each change at once."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
-from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,6 +13,7 @@ from raftviz.files.scenario_files import file_name_for, path_exists
 from raftviz.raft.cluster import Options
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
+from raftviz.system.unused_path import unused_path
 from raftviz.ui.base.activities import (
     Activities,
     Activity,
@@ -399,13 +399,14 @@ class ClassPlans(QObject):
 
     def _write_new(self, folder: Path, title: str, data: bytes) -> str:
         """Write the plan to a new file. Return sentences about the files that it needs. Raises OSError."""
+        from raftviz.teaching.slides.class_plan import ENDING
         from raftviz.teaching.slides.needed_files import names_text
         from raftviz.ui.teaching.lessons.writing.copy_question import copied_text
 
         needed = self._copies_for(folder)
         copies = [copy for copy in needed if not copy.replaces]
         others = names_text(copy for copy in needed if copy not in copies)
-        self._write(next(_free_paths(folder, title)), data, copies)
+        self._write(unused_path(folder / f"{file_name_for(title)}{ENDING}", ENDING), data, copies)
         kept = (
             others
             and f"That folder already had different files with these names, so the plan now shows those: {others}."
@@ -493,13 +494,3 @@ def _subject(slide: "Slide") -> object:
 
 def _reason(error: Exception) -> str:
     return str(getattr(error, "strerror", None) or error)
-
-
-def _free_paths(folder: Path, title: str) -> Iterator[Path]:
-    from raftviz.teaching.slides.class_plan import ENDING
-
-    for number in count(1):
-        suffix = f"-{number}" if number > 1 else ""
-        path = folder / f"{file_name_for(title)}{suffix}{ENDING}"
-        if not path_exists(str(path)):
-            yield path

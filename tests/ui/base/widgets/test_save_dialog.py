@@ -1,6 +1,7 @@
 """Tests of the dialog that asks for the name of a new file."""
 
 import pytest
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QComboBox, QFileDialog, QPushButton, QWidget
 
 from raftviz.ui.base.theme.stylesheet import sheet_of
@@ -91,3 +92,24 @@ def test_the_only_suffix_is_not_added_without_a_question(parent, tmp_path):
     dialog = visible(parent, QFileDialog)
     dialog.fileSelected.emit(dialog.selectedFiles()[0])
     assert (saved, visible(parent, ConfirmDialog).question) == ([], "Replace “a.raft”?")
+
+
+@pytest.mark.parametrize("ending", [".raft", ".plan.md"])
+def test_the_suggested_name_is_unused(parent, tmp_path, ending):
+    for name in ("a", "a-2"):
+        (tmp_path / f"{name}{ending}").touch()
+    SaveDialog(parent, "Save", {f"Files (*{ending})": print}).open(tmp_path / f"a{ending}")
+    (suggested,) = visible(parent, QFileDialog).selectedFiles()
+    assert suggested.endswith(f"/a-3{ending}")
+
+
+@pytest.mark.parametrize(
+    ("first", "chosen"), [("save", "save"), ("replace", "cancel"), ("discard", "cancel")]
+)
+def test_enter_never_chooses_an_answer_that_deletes_work(parent, qtbot, first, chosen):
+    answered = []
+    answers = [(id_, id_, lambda id_=id_: answered.append(id_)) for id_ in (first, "cancel")]
+    dialog = ConfirmDialog("Really?", "", answers, parent)
+    dialog.open()
+    qtbot.keyClick(dialog.focusWidget(), Qt.Key.Key_Return)
+    assert answered == [chosen]

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QLocale
-from PySide6.QtWidgets import QAbstractButton
+from PySide6.QtWidgets import QAbstractButton, QFileDialog
 
 from raftviz.teaching.exams.exam_file import read_exam
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
@@ -45,7 +45,7 @@ def test_another_key_is_replaced_only_after_a_question(dialog: ExamDialog, tmp_p
     key.write_bytes(b"%PDF-old")
     dialog.save(sheets)
     assert (sheets.exists(), key.read_bytes()) == (False, b"%PDF-old")
-    dialog.findChild(ConfirmDialog).buttons[0].click()
+    dialog.findChild(QAbstractButton, "replace").click()
     assert sheets.exists()
     assert key.read_bytes().startswith(b"%PDF-1")
 
@@ -141,3 +141,15 @@ def test_saving_the_same_exam_again_asks_nothing(dialog: ExamDialog, tmp_path: P
     for _ in range(2):
         dialog.save(tmp_path / "final.pdf")
     assert dialog.findChild(ConfirmDialog) is None
+
+
+@pytest.mark.slow
+def test_the_first_answer_keeps_an_exam_whose_pdf_was_moved_away(
+    dialog: ExamDialog, tmp_path: Path
+) -> None:
+    (tmp_path / "final.raftviz-exam").write_bytes(STORED.read_bytes())
+    dialog.save(tmp_path / "final.pdf")
+    dialog.findChild(ConfirmDialog).buttons[0].click()
+    asking = dialog.findChild(QFileDialog)
+    assert Path(asking.selectedFiles()[0]) == tmp_path / "final-2.pdf"
+    asking.reject()
