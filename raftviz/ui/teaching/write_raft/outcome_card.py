@@ -124,6 +124,8 @@ class AttackOutcomeCard(QWidget):
         if any(button.hasFocus() for button in self._row.findChildren(QPushButton)):
             self.setFocus()  # Otherwise Qt chooses the editor, and the next key would change the code.
         for old in (self._content, self._row):
+            # The layout may still be about to show it, and without a parent, it would be a window.
+            old.hide()
             old.setParent(None)
             old.deleteLater()
         buttons = [part for part in parts if isinstance(part, QPushButton)]

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QEvent, QObject
-from PySide6.QtWidgets import QApplication, QWidget
+from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from raftviz.core.reference.panel_titles import PANEL_TITLES
@@ -19,6 +18,7 @@ from raftviz.resources import asset_path
 from raftviz.ui.base.theme.theme import DARK, THEMES
 from raftviz.ui.base.widgets.panel import LazyPanel, View
 from raftviz.ui.shell.panel_table import PANELS
+from tests.ui.stray_windows import no_new_windows
 from tests.ui.user import Person, open_window
 
 LATER = [row.id for row in PANELS if row.create is not None]
@@ -31,36 +31,18 @@ def person(qtbot: QtBot) -> Iterator[Person]:
         yield user
 
 
-class Watch(QObject):
-    """Records all windows that are shown."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.shown: list[QWidget] = []
-
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if event.type() == QEvent.Type.Show and isinstance(watched, QWidget) and watched.isWindow():
-            self.shown.append(watched)
-        return False
-
-
 @pytest.mark.long
 def test_panels_open_inside_the_window(person: Person) -> None:
-    application, watch = QApplication.instance(), Watch()
-    assert application is not None
-    application.installEventFilter(watch)
     for panel in LATER:
-        person.window.context.show_panel(panel)
-        QApplication.processEvents()
+        with no_new_windows():
+            person.window.context.show_panel(panel)
         view = person.window.panels[panel].view
 
-        assert not watch.shown, panel
         assert view is not None, panel
         assert view.isVisible(), panel
         focus = QApplication.focusWidget()
         assert focus is not None, panel
         assert person.window.isAncestorOf(focus), panel
-    application.removeEventFilter(watch)
 
 
 @pytest.mark.long

@@ -1,0 +1,34 @@
+"""Notices a widget that opens as a window of its own, for example because it's shown without a parent."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from PySide6.QtCore import QEvent, QObject
+from PySide6.QtWidgets import QApplication, QWidget
+
+
+class _Watch(QObject):
+    def __init__(self) -> None:
+        super().__init__()
+        self.shown: list[str] = []
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.Show and isinstance(watched, QWidget) and watched.isWindow():
+            self.shown.append(repr(watched))
+        return False
+
+
+@contextmanager
+def no_new_windows() -> Iterator[None]:
+    """Fail if any window opens, even for a moment.
+
+    This sees every event, which makes a test up to 40% slower. So it isn't a fixture of all tests.
+    """
+    application, watch = QApplication.instance(), _Watch()
+    application.installEventFilter(watch)
+    try:
+        yield
+        QApplication.processEvents()
+    finally:
+        application.removeEventFilter(watch)
+    assert not watch.shown
