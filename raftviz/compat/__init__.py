@@ -9,7 +9,7 @@ never change. An *edition* is the set of lessons or questions that one release h
 - ``old_tests`` and ``rounds`` repeat the questions of ``test:personal``, ``test:personal-2`` and
   ``test:practice``, and of final tests up to number 29999.
 - ``guessed_versions`` matches handed-in homework to an assignment's comments ``# former version: …``.
-- ``progress_tables`` and ``answers`` convert progress, and ``layouts`` reads which panels were open.
+- ``progress_tables``, ``answers`` and ``code_files`` convert progress, and ``layouts`` reads which panels were open.
 - ``moved_files`` finds the built-in lessons and classes whose old paths are in a user's settings.
 - ``former_keys`` takes the keys that no longer work out of a lesson's text.
 - ``scenario_notes`` tells captions from private notes in the first version of scenarios.

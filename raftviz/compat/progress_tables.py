@@ -3,7 +3,7 @@
 Version 1 had no table of students, and version 2 stored positions instead of ids: “#3” is the step with index 3,
 and “#3:46” its question in line 46. Positions in a teacher's lesson stay until a student works on this lesson.
 Attempts of version 5 name no edition, and belong to the first one. Before version 14, a finished lesson could
-lack its mark. The other versions only lack tables and columns.
+lack its mark. ``code_files`` converts Write Raft's notes. The other versions only lack tables and columns.
 """
 
 import json
@@ -86,6 +86,10 @@ def convert(base: "sqlite3.Connection", version: int, tables: Mapping[str, str])
         _extend_tables(base, tables)
     for statement in _derived_rows(version):
         base.execute(statement)
+    if version < 15 and base.execute("SELECT 1 FROM code").fetchall():
+        from raftviz.compat.code_files import convert_code  # noqa: PLC0415 - imports the exercises
+
+        convert_code(base)
     return True
 
 

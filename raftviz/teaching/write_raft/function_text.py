@@ -4,6 +4,7 @@ import ast
 import io
 import re
 import warnings
+from functools import lru_cache
 
 import attrs
 
@@ -38,8 +39,9 @@ class FunctionText:
     is_repeated: bool
 
 
+@lru_cache(maxsize=2)
 def parse_quietly(text: str) -> ast.Module:
-    """Parse Python code without printing warnings about it."""
+    """Parse Python code without printing warnings about it. Callers share the tree, so don't change it."""
     with warnings.catch_warnings(action="ignore"):
         return ast.parse(text)
 

@@ -236,8 +236,7 @@ class MainWindow(WindowParts):
 
     def _open_rules(self, file: str) -> None:
         """Open a Python file with the user's rules. If necessary, first ask whether its code can run."""
-        self.lab.show()
-        self.lab.files.open(Path(file))
+        self.lab.show(file=Path(file))
 
     def _show_for_lesson(self, panels: tuple[str, ...], marked: "list[Picked]") -> None:
         """Show the panels that a lesson step needs, and highlight what the step mentions."""

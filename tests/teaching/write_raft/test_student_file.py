@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.starting_code import starting_file
-from raftviz.teaching.write_raft.student_file import StudentFile, drafts_from_json
+from raftviz.teaching.write_raft.student_file import StudentFile
 
 TEXT = '''# Zoë's Raft  \n\x0c
 def helper(a):  # mine
@@ -35,6 +36,11 @@ def path(tmp_path: Path) -> Path:
     path = tmp_path / "raft.py"
     path.write_bytes(TEXT.encode())
     return path
+
+
+def opened(path: Path) -> StudentFile:
+    """Open a file without a history."""
+    return StudentFile(path, ProgressStore().code)
 
 
 def typed(file: StudentFile, code: str, rule: str = "may_vote") -> StudentFile:
@@ -66,9 +72,9 @@ def test_saving_changes_only_the_body(
         return mark + text.replace("    ", indentation).replace("\n", newline).encode(encoding)
 
     path.write_bytes(encoded(TEXT))
-    typed(StudentFile(path), BODY)
+    typed(opened(path), BODY)
     assert path.read_bytes() == encoded(TEXT.replace(OLD_BODY, INDENTED))
-    assert StudentFile(path).code("may_vote") == BODY
+    assert opened(path).code("may_vote") == BODY
 
 
 @pytest.mark.parametrize(
@@ -87,24 +93,24 @@ def test_saving_changes_only_the_body(
 )  # fmt: skip
 def test_a_body_of_any_form_is_read_and_replaced(path: Path, text: str, body: str) -> None:
     path.write_text(text, "utf-8")
-    file = StudentFile(path)
+    file = opened(path)
     assert file.code("may_vote") == body
     typed(file, BODY)
-    assert StudentFile(path).code("may_vote") == BODY
+    assert opened(path).code("may_vote") == BODY
 
 
 def test_every_exercise_begins_empty_and_editable(tmp_path: Path) -> None:
-    file = StudentFile(tmp_path / "new.py")
+    file = opened(tmp_path / "new.py")
     assert {(file.code(rule), file.is_editable(rule)) for rule in EXERCISES} == {("", True)}
 
 
 def test_a_rule_without_def_is_left_to_another_editor(path: Path) -> None:
     path.write_text(f"{TEXT}\nmay_vote = helper\n", "utf-8")
-    assert not StudentFile(path).is_editable("may_vote")
+    assert not opened(path).is_editable("may_vote")
 
 
 def test_a_new_file_never_replaces_one_that_has_appeared(tmp_path: Path) -> None:
-    file = StudentFile(tmp_path / "new.py")
+    file = opened(tmp_path / "new.py")
     file.path.write_text("def may_vote(a, b): return 'foreign'")
     typed(file, BODY)
     assert "foreign" in file.path.read_text()
@@ -115,41 +121,25 @@ def test_a_new_file_never_replaces_one_that_has_appeared(tmp_path: Path) -> None
     ("code", "line"), [("x = 1\nreturn (", 10), ("def may_vote(a, b):\n    return a", 9), ("\0", 9)]
 )
 def test_a_mistake_stays_out_of_the_file(path: Path, code: str, line: int) -> None:
-    file = typed(StudentFile(path), code)
+    file = typed(opened(path), code)
     assert path.read_bytes() == TEXT.encode()
     assert (file.code("may_vote"), file.mistakes["may_vote"].line) == (code, line)
 
 
 def test_a_mistake_lets_other_functions_be_saved(path: Path) -> None:
-    typed(typed(StudentFile(path), "return ("), "return 2", "quorum")
-    assert StudentFile(path).code("quorum") == "return 2"
+    typed(typed(opened(path), "return ("), "return 2", "quorum")
+    assert opened(path).code("quorum") == "return 2"
 
 
 def test_changes_to_different_functions_are_merged(path: Path) -> None:
-    file = StudentFile(path)
+    file = opened(path)
     save_outside(path, "return 1", "return 2")
     typed(file, BODY)
-    assert (StudentFile(path).code("may_vote"), file.code("quorum")) == (BODY, "return 2")
-
-
-def test_changes_to_one_function_are_both_kept_until_the_student_chooses(path: Path) -> None:
-    file = StudentFile(path)
-    save_outside(path, "return 1", "return 2")
-    typed(file, "return 3", "quorum")
-    assert file.has_conflict("quorum")
-    assert (StudentFile(path).code("quorum"), file.code("quorum")) == ("return 2", "return 3")
-
-
-def test_an_editor_that_saves_its_stale_copy_causes_a_conflict(path: Path) -> None:
-    file = typed(typed(StudentFile(path), "return 0"), BODY)
-    path.write_bytes(TEXT.encode())
-    file.read()
-    assert file.has_conflict("may_vote")
-    assert file.code("may_vote") == BODY
+    assert (opened(path).code("may_vote"), file.code("quorum")) == (BODY, "return 2")
 
 
 def test_an_invalid_file_is_not_overwritten(path: Path) -> None:
-    file = StudentFile(path)
+    file = opened(path)
     save_outside(path, "return 1", "return (")
     typed(file, BODY)
     assert path.read_text("utf-8").endswith("return (")
@@ -157,7 +147,7 @@ def test_an_invalid_file_is_not_overwritten(path: Path) -> None:
 
 
 def test_a_deleted_file_returns_with_its_other_functions(path: Path) -> None:
-    file = StudentFile(path)
+    file = opened(path)
     path.unlink()
     typed(file, BODY)
     assert path.read_bytes() == TEXT.replace(OLD_BODY, INDENTED).encode()
@@ -165,22 +155,17 @@ def test_a_deleted_file_returns_with_its_other_functions(path: Path) -> None:
 
 def test_a_read_only_file_keeps_the_draft(path: Path) -> None:
     path.chmod(stat.S_IREAD)
-    file = typed(StudentFile(path), BODY)
+    file = typed(opened(path), BODY)
     assert "read-only" in file.write_error
     assert file.code("may_vote") == BODY
 
 
 def test_a_bug_to_repair_is_added_once_after_the_students_code(path: Path) -> None:
     path.write_bytes(before := TEXT.replace("\n", "\r\n").encode())
-    file = StudentFile(path)
+    file = opened(path)
     for _ in range(2):
         file.add_bug("vote_in_term", "vote_never_reset")
     after = path.read_bytes()
     assert after.startswith(before)
     assert after.count(b"def vote_in_term(") == 1
     assert after.count(b"\n") == after.count(b"\r\n")
-
-
-@pytest.mark.parametrize("text", ["", "[]", '{"quorum": 3}', '{"quorum": ["a"]}'])
-def test_damaged_drafts_are_ignored(text: str) -> None:
-    assert drafts_from_json(text) == {}

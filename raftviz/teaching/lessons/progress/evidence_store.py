@@ -121,11 +121,6 @@ class EvidenceStore:
         query = "SELECT text FROM code WHERE student = ? AND rule = ?"
         return "".join(text for (text,) in self._execute(query, self._student, rule))
 
-    def is_others_code(self, text: str) -> bool:
-        """Return whether only other students have passed an exercise with this Python file."""
-        owners = self._execute("SELECT student FROM code WHERE text = ?", text)
-        return bool(owners) and (self._student,) not in owners
-
     def set_note(self, kind: str, subject: str, text: str) -> None:
         """Store a fact about the student's code. Its key contains a space, so it can't be a rule's name."""
         self.set_code(f"{kind} {subject}", text)
@@ -140,10 +135,6 @@ class EvidenceStore:
         query = "SELECT rule, text FROM code WHERE student = ? AND instr(rule, ?) = 1"
         rows = self._execute(query, self._student, f"{kind} ")
         return {key.removeprefix(f"{kind} "): text for key, text in rows}
-
-    def has_anyone_noted(self, kind: str, subject: str) -> bool:
-        """Return whether any student on this computer has this note."""
-        return bool(self._execute("SELECT 1 FROM code WHERE rule = ?", f"{kind} {subject}"))
 
     def forget(self, lesson: LessonIds | None) -> None:
         """Delete the evidence of one lesson, or all evidence. Keep only which tries had failed."""

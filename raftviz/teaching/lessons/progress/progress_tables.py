@@ -5,7 +5,8 @@
 - ``asked``: the text, topic and edition of each answered question
 - ``attempt``: the progress changes that led to each first answer, in the column ``moves``
 - ``reset``: failed attempts that were deleted, or made under another name
-- ``code``: the code that passed an exercise, and notes about the student's file, such as its drafts
+- ``code``: the code that passed an exercise, and notes about which exercises are solved
+- ``code_file``, ``code_version``: each Python file's owner, and the drafts and earlier versions of its functions
 - ``assignment``, ``assigned``: the last opened version of each assignment, and its questions and tasks
 - ``place``: where the student has left each edition of a lesson, with the text of this edition
 - ``review``: the answers from which *Practice* calculates its schedule
@@ -20,7 +21,7 @@ from raftviz.compat.progress_tables import convert
 if TYPE_CHECKING:
     import sqlite3
 
-VERSION = 14
+VERSION = 15
 """The current version of the tables. Files with a later version are never changed."""
 
 _TABLES = {
@@ -37,6 +38,10 @@ _TABLES = {
     "forfeit TEXT NOT NULL DEFAULT '', PRIMARY KEY (student, lesson, id)",
     "reset": "student TEXT NOT NULL, lesson TEXT NOT NULL, id TEXT NOT NULL, PRIMARY KEY (student, lesson, id)",
     "code": "student TEXT NOT NULL, rule TEXT NOT NULL, text TEXT NOT NULL, PRIMARY KEY (student, rule)",
+    "code_file": "student TEXT NOT NULL, path TEXT NOT NULL PRIMARY KEY",
+    "code_version": "student TEXT NOT NULL, rule TEXT NOT NULL, path TEXT NOT NULL, code TEXT NOT NULL, "
+    "base TEXT NOT NULL, is_typed INTEGER NOT NULL, verdict TEXT NOT NULL, time_s INTEGER NOT NULL, "
+    "PRIMARY KEY (student, rule, path, code)",
     "place": "student TEXT NOT NULL, lesson TEXT NOT NULL, edition TEXT NOT NULL, step TEXT NOT NULL, "
     "run TEXT NOT NULL, PRIMARY KEY (student, lesson, edition)",
     "review": "student TEXT NOT NULL, topic TEXT NOT NULL, right INTEGER NOT NULL, "

@@ -32,6 +32,7 @@ from raftviz.teaching.lessons.progress.progress_tables import (
     STUDENT_TABLES,
 )
 from raftviz.teaching.lessons.progress.review_store import Review, ReviewStore
+from raftviz.teaching.write_raft.code_history import CodeHistory
 
 _FOUND = "found "
 """Bugs that a student has found are stored like finished steps, under ids that begin with this
@@ -123,6 +124,17 @@ class ProgressStore:
         return ReviewStore(self._file.execute, self.student)
 
     @property
+    def code(self) -> CodeHistory:
+        """The current student's Python files, with their drafts and earlier versions."""
+        return CodeHistory(self)
+
+    def code_files(self, confirmed: Iterable[str]) -> list[Path]:
+        """Return the student's Python files, the last opened one first. The user has ``confirmed`` these paths."""
+        from raftviz.compat.code_files import unnoted_files  # noqa: PLC0415 - not needed at start
+
+        return [*self.code.files(), *unnoted_files(self._file.execute, self.student, confirmed)]
+
+    @property
     def problem(self) -> str:
         """A message that says why the student's progress cannot be saved, or an empty text."""
         return self._file.problem
@@ -190,7 +202,7 @@ class ProgressStore:
         self._file.execute(f"INSERT OR IGNORE INTO {table} VALUES {_marks(row)}", *row)
 
     def forget(self, lesson: LessonIds | None = None) -> None:
-        """Delete the student's progress in one lesson, or in all lessons and in practice."""
+        """Delete the student's progress in one lesson, or in all lessons and in practice. Their ``code`` stays."""
         if lesson is not None:
             give_ids(self._file.execute, lesson)
             self._keep_other_parts_finished(lesson)
@@ -350,7 +362,8 @@ class ProgressStore:
             "SELECT name FROM student UNION SELECT student FROM step "
             "UNION SELECT student FROM answer UNION SELECT student FROM challenge "
             "UNION SELECT student FROM attempt UNION SELECT student FROM code "
-            "UNION SELECT student FROM review"
+            "UNION SELECT student FROM review UNION SELECT student FROM code_version "
+            "UNION SELECT student FROM code_file"
         )
         return sorted((name for (name,) in rows), key=alphabetical)
 
@@ -464,7 +477,7 @@ class ProgressStore:
     def remove_student(self, name: str) -> list[Path]:
         """Delete a student and their progress, even from the backups. Return the files that may still have them.
 
-        The student without a name always exists. So this student is only reset, as by ``forget``.
+        The student without a name always exists. So this student is only reset, and loses their ``code``.
         """
         EvidenceStore(self._file.execute, name).keep_under_former_name()
         if not name:

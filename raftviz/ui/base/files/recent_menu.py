@@ -30,13 +30,17 @@ def session_label(session: UnsavedSession) -> str:
         name = f"Unsaved run “{session.title}”"
     else:
         name = "Unsaved run"
-    changed = QDateTime.fromSecsSinceEpoch(int(session.changed_s))
-    today = changed.date() == QDate.currentDate()
-    short = QLocale.FormatType.ShortFormat
-    when = QLocale().toString(changed.time() if today else changed, short)
+    when = short_time(session.changed_s)
     if not session.has_run:
         return f"Unsaved story, {when}"
     return f"{name}, {when}, {counted(session.servers, 'server')}"
+
+
+def short_time(unix_s: float) -> str:
+    """Return a time in the user's format, with its date unless that's today."""
+    time = QDateTime.fromSecsSinceEpoch(int(unix_s))
+    is_today = time.date() == QDate.currentDate()
+    return QLocale().toString(time.time() if is_today else time, QLocale.FormatType.ShortFormat)
 
 
 class RecentMenu(QMenu):

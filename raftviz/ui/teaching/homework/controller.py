@@ -6,7 +6,7 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QObject, Qt, QTimer
+from PySide6.QtCore import QObject, QTimer
 from PySide6.QtWidgets import QFileDialog
 
 from raftviz.core.reference.panel_titles import PanelId
@@ -52,8 +52,7 @@ class HomeworkController(QObject):
         self._path_at_start = self._preferences.homework
         self._lessons.changed.connect(self._follow_student)
         self._lessons.changed.connect(self._ask_before_lesson)
-        # The file can be closed only after it has been opened completely.
-        self._lessons.lab.changed.connect(self._ask_before_code, Qt.ConnectionType.QueuedConnection)
+        self._lessons.lab.files.with_student = self._ask_before_code
         self._lessons.lab.attacks.is_in_old_assignment = self._grades_without_attacks
         self._lessons.active.stakes = Stakes(
             homework_steps=lambda: self._counted_steps(self._own_lesson),
@@ -250,20 +249,13 @@ class HomeworkController(QObject):
         assignment = self._open_assignment()
         return assignment is not None and assignment.grades_without_attacks(rule)
 
-    def _ask_before_code(self) -> None:
-        """Ask who has opened a file in *Write Raft*, because its code would replace the last student's."""
-        lab, path = self._lessons.lab, self._lessons.lab.path
-        if self._students.is_chosen or path is None:
-            return
-
-        def reopen() -> None:
-            if path.is_file() and lab.files.is_own(path):
-                lab.files.open(path)
-            lab.open_usual_file()
-
-        if self._is_shared or self._preferences.homework:
-            lab.close_file()
-            self._ask_who(reopen)
+    def _ask_before_code(self, then: Callable[[], object]) -> None:
+        """Ask who is opening a file in *Write Raft*, because it would show or join the last student's code."""
+        if self._students.is_chosen or not (self._is_shared or self._preferences.homework):
+            then()
+        else:
+            self._lessons.lab.close_file()
+            self._ask_who(then)
 
     @property
     def _is_shared(self) -> bool:

@@ -9,8 +9,8 @@ from PySide6.QtCore import QObject, Signal
 
 from raftviz import extras_loader
 from raftviz.core.reference.panel_titles import PanelId
-from raftviz.system.atomic_write import write_atomically
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.write_raft.code_history import ATTACKED, SOLVED
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, VIOLATES
 from raftviz.teaching.write_raft.solved import solved_exercises, update_solved
 from raftviz.ui.base.activities import LESSON_ACTIVITIES, Activities, Activity, Suspension
@@ -52,6 +52,8 @@ class LabController(QObject):
         self.checks: extras_loader.CheckController | None = None
         """Checks the user's own implementation. It is None until the user asks for a check."""
         self._student = progress.student
+        self._survivors: set[str] = set()
+        """The rules whose present code the history knows as solved."""
         self._origin: Suspension | None = None
         self._bug: tuple[str, str] | None = None
         """The rule and the variant that a lesson has asked for. It waits if the student has to sign in first."""
@@ -90,8 +92,11 @@ class LabController(QObject):
 
     # Show an exercise
 
-    def show(self, *, leads_back: bool = False) -> None:
-        """Begin *Write Raft* with the student's file. If it ``leads_back``, offer to return to a lesson."""
+    def show(self, *, leads_back: bool = False, file: Path | None = None) -> None:
+        """Begin *Write Raft* with the student's file, and then ask to open ``file``.
+
+        If it ``leads_back``, offer to return to a lesson.
+        """
         activities = self._activities
         left = activities.current
         activities.begin_exercise()
@@ -99,7 +104,7 @@ class LabController(QObject):
             is_detour = leads_back and left in LESSON_ACTIVITIES
             self._origin = activities.last(left) if is_detour else None
         self._context.show_panel(PanelId.WRITE_RAFT)
-        self.open_usual_file()
+        self.files.with_student(partial(self._open_files, file))
         self.changed.emit()
 
     def open_exercise(self, rule: str, variant: str = "") -> None:
@@ -138,35 +143,33 @@ class LabController(QObject):
 
     # Open and close the file
 
-    def open_usual_file(self) -> None:
+    def _open_files(self, other: Path | None = None) -> None:
         """Open the student's own file, unless one is open or they would have to confirm it."""
         if self.file is None and not self.files.needs_confirmation(path := self.files.usual_file):
             self._take(path)
         if self.file and self._bug:
             self.keeper.add_bug(*self._bug)
+        if other is not None:
+            self.files.open(other)
 
     def create_file(self, path: Path) -> None:
         """Create a file with all exercises, and open it."""
         from raftviz.teaching.write_raft.starting_code import starting_file
 
-        self._create(path, starting_file(path.name))
+        self.files.with_student(partial(self.files.create, path, starting_file(path.name)))
 
     def save_copy(self, path: Path) -> None:
         """Continue in a copy of the open file, with its drafts."""
-        if (old := self.file) and self._create(path, old.text):
-            for rule, draft in old.drafts.items():
-                self.keeper.edit(rule, draft.code)
+        if (old := self.file) and self.files.create(path, old.text):
+            for rule, code in old.drafts.items():
+                self.keeper.edit(rule, code)
             self.keeper.save()
 
-    def _create(self, path: Path, text: str) -> bool:
-        try:
-            write_atomically(path, text.encode())
-        except OSError as error:
-            problem = f"Can't write {path.name}: {error.strerror or error}."
-            self._context.controller.show_status(problem)
-            return False
-        self._take(path.resolve())
-        return True
+    def bring_back(self, bodies: Mapping[str, str]) -> None:
+        """Return to earlier bodies of some functions, by rule."""
+        for rule, code in bodies.items():
+            self.keeper.bring_back(rule, code)
+        self._update_cluster()
 
     def _take(self, path: Path) -> None:
         """Open a file that the user has confirmed."""
@@ -190,7 +193,7 @@ class LabController(QObject):
         if self._student != self._progress.student:
             self._student = self._progress.student
             if self._activities.current is Activity.EXERCISE:
-                self.open_usual_file()
+                self.files.with_student(self._open_files)
 
     def open_own_editor(self) -> None:
         """Open the student's file in their own editor."""
@@ -231,17 +234,24 @@ class LabController(QObject):
         """Attack the shown function, if the file has the code that the student sees."""
         self.save()
         if self.file and not self.file.fault and self.rule not in self.file.drafts:
+            self.file.set_verdict(self.rule, ATTACKED)
             self.attacks.attack(self.rule)
 
     def _store_verdicts(self) -> None:
-        if self.text:
+        survivors = self.attacks.survivors
+        if self.file and self.text:
             from raftviz.teaching.write_raft.fingerprint import fingerprint
 
             failures = [
                 rule for rule, result in self.results.items() if result.verdict in (VIOLATES, ERROR)
             ]
-            survived = dict.fromkeys(failures, False) | dict.fromkeys(self.attacks.survivors, True)
+            survived = dict.fromkeys(failures, False) | dict.fromkeys(survivors, True)
             update_solved(self._progress, partial(fingerprint, self.text), survived)
+            for rule in survivors - self._survivors:
+                self.file.set_verdict(rule, SOLVED, instead_of=ATTACKED)
+            for rule in self._survivors.intersection(self.attacks.late_failures):
+                self.file.set_verdict(rule, ATTACKED, instead_of=SOLVED)
+        self._survivors = survivors
         self.changed.emit()
 
     def show_cluster(self) -> None:

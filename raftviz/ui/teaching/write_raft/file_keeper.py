@@ -1,6 +1,5 @@
 """Saves what the student types, and follows what another editor saves."""
 
-import json
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -10,7 +9,6 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.base.qt.file_watcher import FileWatcher
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
-from raftviz.ui.teaching.write_raft.file_choice import FILE_NOTE
 
 if TYPE_CHECKING:
     from raftviz.teaching.write_raft.student_file import StudentFile
@@ -20,7 +18,7 @@ _PAUSE_MS = 700
 
 
 class FileKeeper(QObject):
-    """Holds the open file. Drafts that can't go into it are kept with the student's progress."""
+    """Holds the open file."""
 
     changed = Signal()
     """Emitted when the file, its drafts or its problems may have changed."""
@@ -31,8 +29,8 @@ class FileKeeper(QObject):
         super().__init__(parent)
         self._preferences, self._progress = context.preferences, progress
         self.file: StudentFile | None = None
-        self._has_typed = False
-        """Whether the student has typed since the drafts were last stored."""
+        self._was_new = False
+        """Whether the file didn't exist at the last look, so that it isn't watched yet."""
         self._watcher = FileWatcher(self)
         self._watcher.changed.connect(self.read)
         self._timer = QTimer(self, singleShot=True, interval=_PAUSE_MS)
@@ -42,12 +40,10 @@ class FileKeeper(QObject):
         """Open a file that the user has confirmed, or that doesn't exist yet."""
         from raftviz.teaching.write_raft.student_file import (  # noqa: PLC0415 - not needed at start
             StudentFile,
-            drafts_from_json,
         )
 
         self.close()
-        stored = self._progress.evidence.notes(FILE_NOTE).get(str(path), "")
-        self.file = StudentFile(path, drafts_from_json(stored))
+        self.file = StudentFile(path, self._progress.code)
         self._follow(self.file)
         self.text_changed.emit(False)  # noqa: FBT003
         self.changed.emit()
@@ -62,14 +58,13 @@ class FileKeeper(QObject):
         """Take what the student has typed, and save it when they pause."""
         if self.file is not None:
             self.file.edit(rule, code)
-            self._has_typed = True
             self._timer.start()
 
-    def resolve(self, rule: str, code: str) -> None:
-        """End a conflict with the body that the student has chosen."""
+    def bring_back(self, rule: str, code: str) -> None:
+        """Return to an earlier body of a function."""
+        self.save()
         if self.file is not None:
-            self.file.resolve(rule, code)
-            self._has_typed = True
+            self.file.bring_back(rule, code)
             self.save()
 
     @guarded
@@ -78,16 +73,16 @@ class FileKeeper(QObject):
         self._timer.stop()
         if (file := self.file) is not None and file.drafts:
             self._take_outside_save(file)
-            before, was_new = file.text, file.is_new
+            before = file.text
             file.save()
-            self._report(file, before, was_new=was_new)
+            self._report(file, before)
 
     def create(self) -> None:
         """Write a file that's new or was deleted, because another program needs it."""
         self.save()
         if (file := self.file) is not None and not file.path.exists():
             file.write(file.text)
-            self._report(file, file.text, was_new=True)
+            self._report(file, file.text)
 
     def add_bug(self, rule: str, variant: str) -> None:
         """Give the student a function with a variant's bug to repair."""
@@ -109,17 +104,15 @@ class FileKeeper(QObject):
         if file.read():
             self.text_changed.emit(False)  # noqa: FBT003
 
-    def _report(self, file: "StudentFile", before: str, *, was_new: bool = False) -> None:
-        if was_new:
+    def _report(self, file: "StudentFile", before: str) -> None:
+        if self._was_new:
             self._follow(file)
-        if self._has_typed or file.drafts:
-            self._has_typed = bool(file.drafts)  # Store once more when the last draft is gone.
-            self._progress.evidence.set_note(FILE_NOTE, str(file.path), json.dumps(file.drafts))
         if file.text != before:
             self.text_changed.emit(True)  # noqa: FBT003
         self.changed.emit()
 
     def _follow(self, file: "StudentFile") -> None:
+        self._was_new = file.is_new
         if not file.is_new:
             self._preferences.add_own_code(str(file.path))
             self._watcher.watch(file.path)

@@ -5,10 +5,9 @@ from collections.abc import Callable
 from functools import partial
 
 import attrs
-from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from raftviz.ui.base.theme.fonts import CODE_POINTS, mono_font
+from raftviz.system.word_lists import listed
 from raftviz.ui.base.widgets.buttons import small_button
 from raftviz.ui.base.widgets.flow_row import FlowRow
 from raftviz.ui.base.widgets.labels import text_label
@@ -25,19 +24,15 @@ _PRINTS = re.compile(r"^[^#\n]*\bprint\(", re.MULTILINE)
 
 @attrs.frozen
 class _Notice:
-    """``buttons`` has the ids of the buttons, and ``code`` is the other version in a conflict."""
+    """``buttons`` has the ids of the buttons."""
 
     text: str = ""
     buttons: tuple[str, ...] = ()
     tone: str = "broken"
-    code: str = ""
 
 
 class FileNotice(QWidget):
     """Shows the most urgent problem with the file or the shown function, and what to do about it."""
-
-    version_chosen = Signal(bool)
-    """Emitted in a conflict, with whether the student keeps the version in the window."""
 
     def __init__(self, lab: LabController) -> None:
         super().__init__()
@@ -47,7 +42,7 @@ class FileNotice(QWidget):
         self._column = column_layout(self, self._content, margins=0)
         files = lab.files
         self._buttons: dict[str, tuple[str, Callable[[], object]]] = {
-            "open-own-file": ("Open my file", lambda: files.open(files.usual_file)),
+            "open-own-file": ("Open my file", files.open_usual_file),
             "own-editor": ("Open in my own editor", lab.open_own_editor),
             "other-file": ("Open another file…", files.ask_to_open),
             "restore-file": ("Restore the file", lab.keeper.create),
@@ -55,9 +50,15 @@ class FileNotice(QWidget):
                 "Save a copy…",
                 partial(files.ask_for_name, "Save a copy", lab.save_copy),
             ),
-            "keep-window": ("Keep the code above", partial(self.version_chosen.emit, True)),  # noqa: FBT003
-            "keep-file": ("Use the file's code", partial(self.version_chosen.emit, False)),  # noqa: FBT003
+            "bring-back": ("Bring my code back", partial(self._answer, wants_it_back=True)),
+            "keep-file": ("Keep the file's code", partial(self._answer, wants_it_back=False)),
         }
+
+    def _answer(self, *, wants_it_back: bool) -> None:
+        if file := self._lab.file:
+            replaced, file.replaced = file.replaced, {}
+            self._lab.bring_back(replaced if wants_it_back else {})
+            self._lab.changed.emit()
 
     def refresh(self, *, tells_mistake: bool) -> None:
         """Show the present problem. A syntax error only counts if the student has asked for an attack."""
@@ -66,9 +67,6 @@ class FileNotice(QWidget):
             return
         self._shown = notice
         parts: list[QWidget] = [text_label(notice.text, tone=notice.tone)]
-        if notice.code:
-            parts.append(code := text_label(notice.code))
-            code.setFont(mono_font(CODE_POINTS))
         if notice.buttons:
             buttons = (small_button(id_, *self._buttons[id_], "") for id_ in notice.buttons)
             parts.append(FlowRow(*buttons))
@@ -90,15 +88,16 @@ def _notice(lab: LabController, *, tells_mistake: bool) -> _Notice:
     if file.fault:
         text = f"{_sentence(file.fault, name)} What you type here is kept until the file is fixed."
         return _Notice(f"{text} {lab.editor_note}".strip(), ("own-editor", "other-file"))
-    if file.has_conflict(rule):
-        text = f"You changed this function both here and in another editor. {name} now has:"
-        code = file.function(rule).body or "(no code)"
-        return _Notice(text, ("keep-window", "keep-file"), code=code)
     if tells_mistake and (mistake := file.mistakes.get(rule)):
         return _Notice(f"Line {mistake.line}: {with_full_stop(str(mistake))}")
     if file.write_error:
         text = f"{_sentence(file.write_error, name)} Your code is kept, but it can't run until it's saved."
         return _Notice(text, ("save-copy",))
+    if file.replaced:
+        text = (
+            f"A change to {name} replaced the code you typed here for {listed([*file.replaced])}."
+        )
+        return _Notice(text, ("bring-back", "keep-file"), tone="")
     return _remark(lab)
 
 

@@ -114,8 +114,8 @@ class Workbench(QWidget):
         self.attack_button.setObjectName("attack-rule")
         self.file_button = menu_button(
             "file-menu",
-            "Use your own editor, open another file, run your cluster, or start a duel.",
-            partial(fill_file_menu, lab, context.actions["check-implementation"]),
+            "See earlier versions, use your own editor or another file, run your cluster, or start a duel.",
+            partial(fill_file_menu, context),
         )
         for button in (self.exercises, self.file_button):
             button.setProperty("small", "true")
@@ -123,7 +123,6 @@ class Workbench(QWidget):
         self._result = _ResultArea(self.notice, self.card)
         self._lay_out()
         self.card.grew.connect(self._result.show_end)
-        self.notice.version_chosen.connect(self._resolve)
         self.card.next_wanted.connect(self._open_next_unsolved)
         self.card.line_wanted.connect(self._go_to_line)
         self.card.exercise_wanted.connect(lab.choose)
@@ -289,17 +288,6 @@ class Workbench(QWidget):
         else:
             self._lab.choose(rule)
             self.editor.go_to(self.editor.cursor_at(line))
-
-    def _resolve(self, keeps_window: bool) -> None:  # noqa: FBT001 - a slot
-        """End a conflict. Both versions pass through the editor, so Undo brings back the other one."""
-        assert self._file is not None
-        editor, rule = self.editor, self._rule
-        own, other = editor.source, self._file.function(rule).body
-        editor.show_code(other)
-        if keeps_window:
-            editor.show_code(own)
-        self._lab.keeper.resolve(rule, editor.source)
-        editor.setFocus()
 
 
 def _on_one_line(header: str) -> str:

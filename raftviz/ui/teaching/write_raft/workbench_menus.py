@@ -15,8 +15,10 @@ from raftviz.teaching.write_raft.exercises import (
     VIOLATES,
     exercise_of,
 )
+from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.plain_text import literal
 from raftviz.ui.teaching.write_raft.controller import LabController
+from raftviz.ui.teaching.write_raft.version_list import VersionList
 
 
 def menu_button(id_: str, tip: str, fill: Callable[[QMenu], None]) -> QPushButton:
@@ -57,11 +59,16 @@ def _state_of(lab: LabController, rule: str) -> tuple[str, str]:
     return UNTRIED, "started"
 
 
-def fill_file_menu(lab: LabController, check: QAction, menu: QMenu) -> None:
-    """List the commands for the student's file. ``check`` is the command that checks another program."""
+def fill_file_menu(context: AppContext, menu: QMenu) -> None:
+    """List the commands for the student's file."""
+    lab, check = context.get(LabController), context.actions["check-implementation"]
     lab.keeper.save()
     file = lab.file
     if file is not None:
+        versions = _add(
+            menu, "Earlier versions…", lambda: context.open_dialog(VersionList(context))
+        )
+        versions.setEnabled(file.is_editable(lab.rule))
         _add(menu, "Open in my own editor", lab.open_own_editor)
     _add(menu, "Open another file…", lab.files.ask_to_open)
     _add(menu, "New file…", partial(lab.files.ask_for_name, "New file", lab.create_file))

@@ -12,6 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.write_raft import rule_search
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_search import RuleFailed, RuleFinding
@@ -61,7 +62,7 @@ def press(person: Person, key: str) -> None:
 
 
 def saved(person: Person) -> str:
-    return StudentFile(person.window.lab.path).code(RULE)
+    return StudentFile(person.window.lab.path, ProgressStore().code).code(RULE)
 
 
 def switch_to(person: Person, student: str) -> None:
@@ -161,7 +162,7 @@ def test_an_unconfirmed_file_in_the_documents_is_not_opened(
 
 
 def save_outside(person: Person, code: str) -> None:
-    other = StudentFile(person.window.lab.path)
+    other = StudentFile(person.window.lab.path, ProgressStore().code)
     other.edit(RULE, code)
     other.save()
 
@@ -174,22 +175,15 @@ def test_an_outside_save_shows_up(person: Person, qtbot: QtBot) -> None:
     qtbot.waitUntil(lambda: editor(person).source == "return 2")
 
 
-@pytest.mark.parametrize(
-    ("button", "kept", "other"),
-    [("keep-window", "return 13", "return 2"), ("keep-file", "return 2", "return 13")],
-)
-def test_in_a_conflict_undo_brings_back_the_version_that_lost(
-    person: Person, button: str, kept: str, other: str
-) -> None:
+def test_undo_brings_back_what_an_outside_save_replaced(person: Person) -> None:
     write(person, "return 1")
     press(person, "Ctrl+S")
     write(person, "3")
     save_outside(person, "return 2")
     press(person, "Ctrl+S")
-    click(person, button)
-    assert saved(person) == kept
+    assert editor(person).source == "return 2"
     QTest.keyClick(editor(person), Qt.Key.Key_Z, Qt.KeyboardModifier.ControlModifier)
-    assert editor(person).source == other
+    assert editor(person).source == "return 13"
 
 
 @pytest.mark.long
@@ -218,7 +212,9 @@ def test_a_rule_without_an_exercise_is_added_to_the_file(person: Person) -> None
     person.window.lab.open_exercise("first_write")
     write(person, "return 1")
     press(person, "Ctrl+S")
-    assert StudentFile(person.window.lab.path).code("first_write") == "return 1"
+    assert (
+        StudentFile(person.window.lab.path, ProgressStore().code).code("first_write") == "return 1"
+    )
 
 
 def test_a_syntax_error_hides_the_last_verdict(person: Person) -> None:

@@ -66,6 +66,8 @@ class Students:
         """Ask whether to remove a student and all progress of this student."""
 
         def remove() -> str:
+            if self.progress.student == name:  # Leaving stores their work once more.
+                self._lessons.leave_to_next_student()
             unchanged = ", ".join(map(str, self.progress.remove_student(name)))
             if self.progress.student == name:
                 self.choose("", is_chosen=False)
@@ -74,7 +76,8 @@ class Students:
 
         self._ask(
             f"Remove the student “{visible_name(name)}”?",
-            "This deletes all of the student's progress in lessons and practice. You can't undo this.",
+            "This deletes all of the student's progress, and their drafts and earlier versions in Write Raft. "
+            "Their Python files stay on the disk. You can't undo this.",
             "Remove",
             remove,
         )
