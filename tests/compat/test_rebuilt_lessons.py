@@ -10,16 +10,19 @@ from pathlib import Path
 
 import pytest
 
-from raftviz.compat.archived_lessons import archived_text
+from raftviz.compat.archived_lessons import archived_ids, archived_text, editions_since
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.parsing.editions import edition_of
-from raftviz.teaching.lessons.parsing.outline import lesson_summary
+from raftviz.teaching.lessons.parsing.outline import lesson_summary, shipped_summaries
+from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.course import Course
+from raftviz.teaching.lessons.progress.resuming import place_of
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
+from raftviz.teaching.lessons.running.runner import LessonRun
 from raftviz.teaching.slides.class_plan import Slide, read_plan
 from raftviz.teaching.slides.embedded_files import linked_sources
 from raftviz.ui.teaching.lessons.control.controller import LESSON_IS_REBUILT
@@ -117,6 +120,39 @@ def test_a_lesson_with_a_new_second_part_stays_finished_when_it_is_repeated(less
     lessons.resume(lesson)
     ids = shipped_ids(lesson)
     assert (lessons.active.notice, store.progress_in(ids).steps) == ("", {*ids.steps})
+
+
+@pytest.mark.parametrize("edition", editions_since(1))
+def test_no_other_lesson_counts_as_rebuilt(edition):
+    expected = {*REBUILT_LESSONS}
+    if edition in editions_since(1, 8):
+        expected.add("why-raft-is-safe")  # It wasn't the story of a theft yet.
+    if edition == "first":  # These have kept at most two of their questions.
+        expected |= {
+            *("terms-and-heartbeats", "split-votes", "election-timeouts"),
+            *("partitions", "reads-with-read-index"),
+        }
+    rebuilt = {
+        today.name
+        for today in shipped_summaries()
+        for former in archived_ids(edition)
+        if former.name == today.name and today.ids.is_rebuilt_from(former.steps)
+    }
+    assert rebuilt == expected
+
+
+def test_a_student_keeps_their_step_if_the_finished_ones_have_only_got_new_ids():
+    name, store = "why-raft-is-safe", ProgressStore()
+    former = LessonText(Path(f"{name}.md"), archived_text("ninth", name).encode())
+    run = LessonRun(former.parse())
+    for step in run.lesson.steps[:5]:
+        run.solve(step)
+        store.step_done(name, step.id)
+        run.next()
+    store.set_place(name, edition_of(former.data), place_of(run))
+    left = left_step(store, LessonText.read(find_lesson(name)))
+    (item,) = (item for item in Course(store).lessons if item.name == name)
+    assert (left.is_rebuilt, left.number, left.following, item.step) == (False, 5, None, 5)
 
 
 def test_assigned_homework_keeps_its_own_copies(tmp_path_factory):

@@ -170,9 +170,9 @@ class TestProgress:
         assert number is not None
         assert number == text.parse().ids.step_index(stored("places")[student][lesson]["step"])
 
-    def test_a_lesson_that_several_updates_have_rebuilt_continues_at_its_first_new_step(self, work):
-        left = left_step(progress(work, "Eve"), installed("reads-with-read-index"))
-        assert (left.is_rebuilt, left.following) == (True, 1)
+    def test_a_lesson_whose_steps_have_got_new_ids_continues_at_the_students_step(self, work):
+        left = left_step(progress(work, "Fay"), installed("reads-with-read-index"))
+        assert (left.is_rebuilt, left.number, left.following) == (False, 9, None)
 
     @with_places("Eve", "Fay")
     def test_a_half_done_step_keeps_its_progress(self, work, student, lesson):

@@ -32,10 +32,17 @@ class LessonIds:
         return self.steps.index(step) if step in self.steps else None
 
     def is_rebuilt_from(self, former_order: Sequence[str]) -> bool:
-        """Return whether fewer than half of the steps of both editions have kept their ids and their order."""
+        """Return whether fewer than half of the steps of both editions have stayed, in the same order.
+
+        A step that has got a new id has stayed. But if a lesson opens with another step and merges the former
+        ones, it tells another story, and its former ids only keep links and progress alive.
+        """
         from difflib import SequenceMatcher  # noqa: PLC0415 - only needed after an update
 
-        return SequenceMatcher(None, former_order, self.steps).ratio() < 1 / 2
+        heirs = [*dict.fromkeys(self.former_steps.get(id_, id_) for id_ in former_order)]
+        is_new_story = self.steps[0] not in former_order[:1] and len(heirs) < len(former_order)
+        compared = former_order if is_new_story else heirs
+        return SequenceMatcher(None, compared, self.steps).ratio() < 1 / 2
 
     def steps_ahead(self, step: str, former_order: Sequence[str]) -> list[int]:
         """Return the indexes of the steps that lay ahead of a student who was at ``step`` before an update.

@@ -55,6 +55,21 @@ class TestEachStepOfEachArchive:
                 assert {*lesson.ids.steps[:opened]} <= {*former.ids.steps[:at]}, step.id
 
 
+@pytest.mark.parametrize(
+    ("steps", "former_steps", "is_rebuilt"),
+    [
+        pytest.param("ABCD", {"a": "A", "b": "B", "c": "C", "d": "D"}, False, id="new ids"),
+        pytest.param("aBD", {"b": "B", "c": "B", "d": "D"}, False, id="merged after the opening"),
+        pytest.param("ABD", {"a": "A", "b": "B", "c": "B", "d": "D"}, True, id="another story"),
+        pytest.param("DCBA", {"a": "A", "b": "B", "c": "C", "d": "D"}, True, id="another order"),
+        pytest.param("aXYZ", {}, True, id="other steps"),
+    ],
+)
+def test_which_changes_rebuild_a_lesson(steps, former_steps, is_rebuilt) -> None:
+    ids = LessonIds("own", steps=tuple(steps), former_steps=former_steps)
+    assert ids.is_rebuilt_from("abcd") == is_rebuilt
+
+
 class TestFinishedStepThatWasRemoved:
     LESSON = LessonIds("own", steps=("first", "heir", "last"), former_steps={"removed": "heir"})
 
