@@ -29,7 +29,7 @@ _COPY, _LOCK, _CLOSED, _DRAFT = "session.raft", "lock", "closed", "draft.json"
 _ORIGIN = re.compile(r'^# of (?P<path>".*")$', re.MULTILINE)
 """Finds the comment in a backup that contains the path of the session's own file."""
 
-_TITLE = re.compile(r'^title "(?P<title>[^"]*)"$', re.MULTILINE)
+_TITLE = re.compile(r'^title "(?P<title>.*)"$', re.MULTILINE)
 
 _SERVERS = re.compile(r"^cluster (?P<servers>\d{1,3})\b", re.MULTILINE)
 
@@ -222,7 +222,7 @@ def _read_copy(folder: Path) -> UnsavedSession:
     return UnsavedSession(
         folder,
         _path(origin["path"]) if origin else None,
-        title["title"] if title else "",
+        title["title"].replace('""', '"') if title else "",
         int(servers["servers"]) if servers else 0,
         path.stat().st_mtime,
         has_run,

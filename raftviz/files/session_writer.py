@@ -22,7 +22,7 @@ from raftviz.core.scenario.fingerprint import Fingerprint
 from raftviz.core.scenario.parser import VERSION, parse_scenario
 from raftviz.core.scenario.runner import MAX_SAVED_EVENTS
 from raftviz.core.scenario.statement_grammar import FIRST_BRANCH, MAX_BRANCHES
-from raftviz.core.scenario.tokens import MAX_LINE
+from raftviz.core.scenario.tokens import in_quotes
 from raftviz.core.scenario.variant_codes import with_codes
 from raftviz.core.session.bookmarks import Bookmark
 from raftviz.core.session.branch_tree import BranchTree, branch_tree_of
@@ -106,7 +106,7 @@ def outline_of(session: Session) -> Outline:
     lines: dict[Branch, BranchOutline] = {}
     names: set[str] = set()
     for branch in session.history.visible:
-        name = _quotable(branch.name)[:LONGEST_NAME]
+        name = without_control_characters(branch.name)[:LONGEST_NAME]
         if not name or name in names:
             name = free_name(name or "branch", names)
         names.add(name)
@@ -138,7 +138,9 @@ def outline_of(session: Session) -> Outline:
     if session.compared is not None and len(every) > 1:
         others = tuple(line for line in every if line is not shown)
         compared = _nearest(session.compared.branch, others)
-    return Outline(_quotable(session.title), every, look, compared, session.is_right)
+    return Outline(
+        without_control_characters(session.title), every, look, compared, session.is_right
+    )
 
 
 def _mark_repeat_offers(session: Session, lines: Iterable[BranchOutline]) -> None:
@@ -176,11 +178,6 @@ def _nearest(of: Branch, lines: tuple[BranchOutline, ...]) -> BranchOutline:
     return max(lines, key=lambda line: (line.branch is of, line.branch.shared_with(of)))
 
 
-def _quotable(text: str) -> str:
-    """Replace line breaks in a text by spaces, and double quotes by single quotes."""
-    return without_control_characters(text).replace('"', "'")
-
-
 class SessionWriter:
     """Writes a session as text. Lines from the last save are reused, so that the next save is fast."""
 
@@ -210,10 +207,10 @@ class SessionWriter:
         text = list(self._heading(outline))
         # The line that begins with “look” stores the position that the window shows. A file with
         # this line must end with the line “end”. If “end” is missing, the file is incomplete.
-        look = f'look "{outline.look[0].label.name}" {_at(*outline.look)}'
+        look = f"look {in_quotes(outline.look[0].label.name)} {_at(*outline.look)}"
         if outline.compared is not None:
             side = "right" if outline.is_right else "left"
-            look += f' {side} of "{outline.compared.label.name}"'
+            look += f" {side} of {in_quotes(outline.compared.label.name)}"
         text.insert(1, look)
         for number, line in enumerate(outline.lines):
             text.append("")
@@ -261,7 +258,7 @@ class SessionWriter:
             )
         yield f"raft {VERSION}"
         if outline.title:
-            yield f'title "{outline.title}"'
+            yield f"title {in_quotes(outline.title)}"
         self._head = self._head or self._cluster_lines()
         yield from self._head
 
@@ -288,7 +285,7 @@ class SessionWriter:
     def _branch_lines(self, number: int, line: BranchOutline) -> Iterator[str]:
         """Yield the label, the captions, the bookmarks and the actions of a branch."""
         start = _from(line.parent, line.start, line.start_us) if line.parent else ""
-        yield f'branch "{line.label.name}"{start}'
+        yield f"branch {in_quotes(line.label.name)}{start}"
         if line.label.color != number:
             yield f"colour {line.label.color}"
         yield from description_lines(line.label)
@@ -302,7 +299,7 @@ class SessionWriter:
                 continue
             words = self.position(line.branch, at, item.time_us)
             if item.name:
-                words += f' bookmark "{item.name}"{line.former_places.get(item.name, "")}'
+                words += f" bookmark {in_quotes(item.name)}{line.former_places.get(item.name, '')}"
             yield words
             yield from description_lines(item)
 
@@ -365,19 +362,12 @@ def description_lines(described: Bookmark | BranchLabel) -> Iterator[str]:
 
 
 def _text_lines(word: str, text: str) -> Iterator[str]:
-    longest = MAX_LINE - len(f"{word} ")
     for line in text.strip().splitlines():
-        rest = without_control_characters(line).rstrip()
-        while len(rest) > longest:
-            at = rest.rfind(" ", 1, longest)
-            cut = at if at > 0 else longest
-            yield f"{word} {rest[:cut]}".rstrip()
-            rest = rest[cut:].lstrip()
-        yield f"{word} {rest}".rstrip()
+        yield f"{word} {without_control_characters(line)}".rstrip()
 
 
 def _from(line: BranchOutline, count: int, time_us: int) -> str:
-    return f' from "{line.label.name}" {_at(line, count, time_us)}'
+    return f" from {in_quotes(line.label.name)} {_at(line, count, time_us)}"
 
 
 def _at(line: BranchOutline, count: int, time_us: int) -> str:

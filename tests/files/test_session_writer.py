@@ -317,16 +317,21 @@ class TestNotes:
         assert opened(text).bookmarks[0].note == found
         assert written(opened(text)) == text
 
-    @pytest.mark.parametrize("note", ["word " * 400, "x" * 2_000])
-    def test_a_note_that_is_too_long_for_a_line_continues_on_the_next_line(
-        self, session: Session, note: str
+    @pytest.mark.parametrize("text", ["word " * 422 + "word.", "x" * 50_000], ids=len)
+    def test_a_long_note_and_caption_come_back_unchanged(self, session: Session, text: str) -> None:
+        add_bookmark(session, "here", text, text)
+        (found,) = opened(written(session)).bookmarks
+        assert (found.note, found.caption) == (text, text)
+
+    @pytest.mark.parametrize("name", ['The "old" leader', '"a" # "b"', '"', '""', '5" “disk”'])
+    def test_a_name_with_quotation_marks_comes_back_unchanged(
+        self, session: Session, name: str
     ) -> None:
-        add_bookmark(session, "here", note)
-        text = written(session)
-        found = opened(text).bookmarks[0].note
-        assert found.count("\n") == 1
-        assert found.replace("\n", "").replace(" ", "") == note.replace(" ", "")
-        assert written(opened(text)) == text
+        add_bookmark(session, name)
+        edit_branch_label(session, session.branch, BranchLabel(name))
+        session.open_branch(f"{name} 2")
+        found = opened(written(session))
+        assert (found.bookmarks[0].name, found.branch_names()) == (name, {name, f"{name} 2"})
 
 
 class TestUnwritableSessions:

@@ -19,7 +19,7 @@ from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.action_grammar import read_act
 from raftviz.core.scenario.site_grammar import distance_warning
 from raftviz.core.scenario.statement_grammar import NOTE_PLACE, STATEMENTS, ScenarioDraft
-from raftviz.core.scenario.tokens import COMMAND_ENDS, MAX_LINE, Token, TokenStream, tokenize
+from raftviz.core.scenario.tokens import COMMAND_ENDS, Token, TokenStream, tokenize
 from raftviz.core.scenario.variant_codes import variants_in
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.settings import MAX_SERVERS
@@ -193,8 +193,6 @@ class ScenarioParser:
     # Parse notes and captions
 
     def _text_line(self, line: re.Match[str], number: int) -> None:
-        if len(line[0]) > MAX_LINE:
-            raise ScriptError(f"the line is longer than {MAX_LINE:,} characters", number, MAX_LINE)
         draft, column = self._draft, line.start("word") + 1
         if draft.has_ended:
             raise ScriptError(NOTE_PLACE if line["note"] else _END_IS_LAST, number, column)

@@ -275,7 +275,7 @@ def _branch(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     The lines that follow run in the new branch. To name the first branch, write “branch” without “from” before
     any other statement.
     """
-    if not draft.statements and len(line.words) <= 2:
+    if not draft.statements and all(word.quoted for word in line.words[2:]):
         draft.branches.clear()
         return syntax_tree.OpenBranch(_new_name(line, "branch", draft.branches), None)
     name = _new_name(line, "branch", draft.branches)
@@ -286,18 +286,20 @@ def _branch(draft: ScenarioDraft, line: TokenStream) -> syntax_tree.Statement:
     # A new branch can begin at an earlier time than the last action of the previous branch.
     draft.last_at_us = -1
     if not line.accept("at"):
-        _check_known(line, word, "bookmark", draft.bookmarks)
+        _check_known(line, word, start, "bookmark", draft.bookmarks)
         return syntax_tree.OpenBranch(name, start)
-    _check_known(line, word, "branch", draft.branches - {name})
+    _check_known(line, word, start, "branch", draft.branches - {name})
     at = read_at(line)
     draft.last_at_us = at.time_us
     return syntax_tree.OpenBranch(name, syntax_tree.BranchPosition(start, at))
 
 
-def _check_known(line: TokenStream, word: Token | None, what: str, known: Collection[str]) -> None:
-    if word is not None and word.text not in known:
-        message = f"no earlier line defines a {what} named “{word.text}”"
-        raise line.error(message + did_you_mean(word.text, known), word)
+def _check_known(
+    line: TokenStream, word: Token | None, name: str, what: str, known: Collection[str]
+) -> None:
+    if name not in known:
+        message = f"no earlier line defines a {what} named “{name}”"
+        raise line.error(message + did_you_mean(name, known), word)
 
 
 def _new_name(line: TokenStream, what: str, taken: set[str]) -> str:

@@ -109,6 +109,11 @@ def tokenize(line: str, number: int) -> list[Token]:
     return words
 
 
+def in_quotes(text: str) -> str:
+    """Return a title, or the name of a branch or a bookmark, as ``TokenStream.quoted`` reads it."""
+    return '"' + text.replace('"', '""') + '"'
+
+
 class TokenStream:
     """The words of one line, and a position that moves forward as the words are read.
 
@@ -398,7 +403,7 @@ class TokenStream:
         return 0 if word.keyword == "off" else self.count(word=word)
 
     def quoted(self, what: str) -> str:
-        """Read a text in quotation marks.
+        """Read a text in quotation marks. Within it, ``""`` stands for one quotation mark.
 
         ``what`` describes the text in error messages, for example “a title”.
         """
@@ -406,9 +411,13 @@ class TokenStream:
         if not word.quoted:
             example = word.text.strip(f"{QUOTES}‘’'")
             raise self.error(f'{what} must be in quotation marks, as in "{example}"', word)
-        if not word.text:
+        text, end = word.text, word.column + len(word.text) + 2
+        while (more := self.peek()) and more.quoted and more.column == end:
+            text, end = f'{text}"{more.text}', end + len(more.text) + 2
+            self.at += 1
+        if not text:
             raise self.error(f"{what} can't be empty", word)
-        return word.text
+        return text
 
     def variant(self) -> str:
         """Read the name of a bug, a code that hides this name from students, or a written condition."""

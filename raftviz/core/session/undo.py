@@ -7,7 +7,7 @@ import attrs
 from raftviz.core.sim.history import Branch
 from raftviz.system.text_rules import LONGEST_NAME, name_fault
 
-LONGEST_NOTE = 2_000
+LONGEST_NOTE = 100_000
 """The maximum number of characters in a note or a caption."""
 
 
@@ -40,8 +40,6 @@ def checked_name(name: str, taken: set[str]) -> str:
     name = " ".join(name.split())
     if fault := name_fault(name):
         raise EditError(fault)
-    if '"' in name:
-        raise EditError("the name can't contain quotation marks")
     if name in taken:
         raise EditError(f"the name “{name}” is already taken")
     return name
@@ -58,7 +56,7 @@ def checked_note(note: str, noun: str = "note") -> str:
 
 def free_name(name: str, taken: set[str]) -> str:
     """Return a name that is not used yet: ``name``, or else ``name 2``, ``name 3`` and so on."""
-    name = " ".join(name.replace('"', "'").split())[:LONGEST_NAME]
+    name = " ".join(name.split())[:LONGEST_NAME]
     stem, _, last = name.rpartition(" ")
     if not (stem and last.isdigit()):
         stem = name

@@ -3,6 +3,7 @@
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION
+from raftviz.core.scenario.tokens import in_quotes
 from raftviz.core.session.moves import rests
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
@@ -53,12 +54,14 @@ def moves_directive(run: Session) -> Directive:
     branch, writer = run.branch, MoveWriter(run.history, run.branch)
     statements = []
     for mark in later_bookmarks(run):
-        line = f'{writer.position(mark.count, mark.time_us)} bookmark "{mark.name}"'.lstrip()
+        line = (
+            f"{writer.position(mark.count, mark.time_us)} bookmark {in_quotes(mark.name)}".lstrip()
+        )
         statements.append((mark.count, [line, *description_lines(mark), ""]))
     statements += [(at, [writer.action(at)]) for at in branch.act_numbers(0, len(branch))]
     lines = [f"raft {VERSION}"]
     if title := outline_of(run).title:
-        lines.append(f'title "{title}"')
+        lines.append(f"title {in_quotes(title)}")
     lines += [*cluster_lines(run.history.settings, is_saved=False), ""]
     for _, statement in sorted(statements, key=lambda placed: placed[0]):
         lines += statement

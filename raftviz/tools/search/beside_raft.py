@@ -8,6 +8,7 @@ from raftviz.core.explain.event_words.bug_text import short_titles
 from raftviz.core.scenario.action_grammar import act_to_text
 from raftviz.core.scenario.cluster_grammar import cluster_lines
 from raftviz.core.scenario.parser import VERSION
+from raftviz.core.scenario.tokens import in_quotes
 from raftviz.core.session.moves import actions_until
 from raftviz.core.session.undo import free_name
 from raftviz.core.sim.actions import types as acts
@@ -37,16 +38,16 @@ def paired_scenario(
     first, second = labels
     actions = [f"at {instant_text(at_us)} {act_to_text(act)}" for at_us, act in steps]
     end = f"at {instant_text(end_us)}"
-    lines = [f"raft {VERSION}", f'look "{first.name}" at 0ms']
+    lines = [f"raft {VERSION}", f"look {in_quotes(first.name)} at 0ms"]
     if settings.variants:
-        lines[-1] += f' left of "{second.name}"'
+        lines[-1] += f" left of {in_quotes(second.name)}"
     lines += [f'title "{title}"', *cluster_lines(settings), ""]
-    lines += [f'branch "{first.name}"', *_caption(first), *actions]
+    lines += [f"branch {in_quotes(first.name)}", *_caption(first), *actions]
     lines += [f'{end} bookmark "{bookmark.name}"', *_caption(bookmark)] if bookmark else [end]
     if settings.variants:
         lines += [
             "",
-            f'branch "{second.name}" from "{first.name}" at 0ms after 0',
+            f"branch {in_quotes(second.name)} from {in_quotes(first.name)} at 0ms after 0",
             *_caption(second),
         ]
         lines += [f"at 0ms {act_to_text(acts.DisableVariant(on))}" for on in settings.variants]

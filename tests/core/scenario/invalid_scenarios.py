@@ -143,7 +143,6 @@ WRONG = [
     (f'{FIVE}bookmark "a\u202eb"', 3, 10),
     (f"{FIVE}note hello", 3, 1),
     (f"{FIVE}  note hello", 3, 3),
-    (f'{FIVE}branch "a"\nnote {"x" * MAX_LINE}', 4, MAX_LINE),
     (f"{FIVE}colour 3", 3, 1),
     (f'{FIVE}bookmark "a"\ncolour 3', 4, 1),
     (f'{FIVE}branch "a"\ncolour red', 4, 8),

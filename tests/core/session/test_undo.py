@@ -190,7 +190,7 @@ class TestBranches:
         with pytest.raises(EditError, match="“main” is already taken"):
             edit_branch_label(lessons.session, lessons.session.branch, BranchLabel("main"))
 
-    @pytest.mark.parametrize("name", ["", "  ", "x" * 61, 'say "no"', "a\0b"])
+    @pytest.mark.parametrize("name", ["", "  ", "x" * 61, "a\0b"])
     def test_a_branch_cannot_have_an_invalid_name(self, lessons: Desk, name: str) -> None:
         with pytest.raises(EditError):
             edit_branch_label(lessons.session, lessons.session.branch, BranchLabel(name))
