@@ -60,6 +60,7 @@ ENDING = ".plan.md"
 MAX_SIZE = 16_000_000
 MAX_SLIDES = 200
 MAX_POINTS = 999
+LONGEST_SLIDE_TITLE = 300
 FILE, POOL = "file", "pool"
 QUESTIONS = ("predict", "point", "decide")
 RUNS = ("session", "recording")

@@ -63,7 +63,7 @@ class Duel:
         """The text of the duel's file."""
         head = [f"# raftviz duel: {self.rule} with {self.servers} servers"]
         if self.record is not None:
-            head.append(f"# record by {' '.join(self.record.player.split())[:100]}")
+            head.append(f"# record by {' '.join(self.record.player.split())}")
             head += (f"#   {' '.join(action.split())}" for action in self.record.actions)
         return "\n".join((*head, "", self.code.strip(), ""))
 

@@ -34,7 +34,7 @@ class GlossaryView(View):
         self._rule_link = ""
         """The link whose rule replaces the entries, until the user looks for a word."""
         hint = "Search the glossary"
-        self.line = QLineEdit(placeholderText=hint, maxLength=60, clearButtonEnabled=True)
+        self.line = QLineEdit(placeholderText=hint, clearButtonEnabled=True)
         self.line.setAccessibleName(hint)
         self.page = PageBrowser(panel_title("glossary"))
         self.page.viewport().setAutoFillBackground(False)

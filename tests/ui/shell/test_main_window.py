@@ -189,9 +189,10 @@ class TestKeyboard:
 
     @pytest.mark.slow
     @pytest.mark.parametrize(
-        ("typed", "hint"), [("crahs S1", "“crash”"), ("request x to S1", "“x=1”")]
+        ("typed", "hint"),
+        [("crahs S1", "“crash”"), ("request x to S1", "“x=1”"), ("crash leader", "no leader")],
     )
-    def test_the_action_prompt_reports_an_unknown_action_or_command(
+    def test_the_action_prompt_stays_open_and_says_why_it_refuses_a_text(
         self, person: Person, typed: str, hint: str
     ) -> None:
         person.press("Ctrl+K")

@@ -47,7 +47,7 @@ _FENCE = re.compile(rf" {{0,3}}(`{{3,}}+(?!.*`)|{CODE_IN_DIRECTIVE}|~{{3,}}+)(.*
 _MARK = re.compile(r"(?:-{3,}|-*[–—][-–—]*)\s*")
 """The line before and after the front matter. Some text editors replace ``---`` by a dash."""
 _PART = re.compile(r" {0,3}(?:`{3,}|~{3,})\s*\{part\}", re.IGNORECASE)
-_LONGEST_TITLE = 200
+LONGEST_TITLE = 200
 _QUESTION = re.compile(
     r"^`{3,}\{(?:predict|point|decide)\}([^\n]*)(.*?)^```", re.MULTILINE | re.DOTALL
 )
@@ -111,8 +111,8 @@ class FrontMatter:
     def title(self) -> str:
         """The lesson's title."""
         title = self.words("title")
-        if len(title) > _LONGEST_TITLE:
-            raise self.error(f"“title” can't be longer than {_LONGEST_TITLE} characters", "title")
+        if len(title) > LONGEST_TITLE:
+            raise self.error(f"“title” can't be longer than {LONGEST_TITLE} characters", "title")
         return title
 
     @property

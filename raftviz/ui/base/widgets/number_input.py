@@ -1,69 +1,18 @@
 """Input fields for numbers, with and without arrow buttons."""
 
-from collections.abc import Callable
-
-from PySide6.QtCore import QEvent, QObject, QRect, Qt, QTimer, Signal
+from PySide6.QtCore import QEvent, QRect, Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QPainter, QPaintEvent, QValidator, QWheelEvent
-from PySide6.QtWidgets import QLineEdit, QSpinBox, QStyle, QStyleOptionSpinBox, QToolTip, QWidget
+from PySide6.QtWidgets import QLineEdit, QSpinBox, QStyle, QStyleOptionSpinBox, QWidget
 
 from raftviz.core.scenario.typed_text import whole_number
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.qt.wheel import WheelSteps, is_momentum, is_sideways
-from raftviz.ui.base.theme.stylesheet import set_style_property
+from raftviz.ui.base.widgets.input_guard import INVALID, InputGuard
 
 _ARROWS = {"▴": QStyle.SubControl.SC_SpinBoxUp, "▾": QStyle.SubControl.SC_SpinBoxDown}
 _STEPS = {Qt.Key.Key_Up: 1, Qt.Key.Key_Down: -1}
-_ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
-
-_INVALID = (QValidator.State.Invalid, "", 0)
 
 OUT_OF_RANGE = "Enter a whole number from {:,} to {:,}."
-
-
-class RangeGuard(QObject):
-    """Names the limits while a field's text is not acceptable, and keeps that text from being used.
-
-    Enter then does nothing, and leaving the field brings back its last value. The field's validator must call
-    such a text intermediate. If it's invalid, Qt drops keys without a word, so that 11 becomes 1 and 2.5 becomes 25.
-    """
-
-    refused = Signal(str)
-    """Emitted with the sentence about the limits when the last value is back."""
-
-    def __init__(self, field: QWidget, line: QLineEdit, limits: Callable[[], str]) -> None:
-        super().__init__(field)
-        self._field, self._line, self._limits = field, line, limits
-        self._last_text = line.text()
-        field.installEventFilter(self)
-        line.textChanged.connect(self._show_state)
-
-    def _show_state(self) -> None:
-        is_wrong = bool(self._line.text()) and not self._line.hasAcceptableInput()
-        if is_wrong:
-            self._name_limits()
-        elif self._field.property("wrong"):
-            QToolTip.hideText()
-        set_style_property(self._field, "wrong", is_wrong or None)
-
-    def _name_limits(self) -> None:
-        field = self._field
-        QToolTip.showText(field.mapToGlobal(field.rect().bottomLeft()), self._limits(), field)
-
-    @guarded(default=False)
-    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        is_key = event.type() == QEvent.Type.KeyPress
-        is_enter = is_key and isinstance(event, QKeyEvent) and event.key() in _ENTER
-        if is_key or event.type() in (QEvent.Type.FocusIn, QEvent.Type.FocusOut):
-            if self._line.hasAcceptableInput():
-                if is_enter or not (is_key and self._line.isModified()):
-                    self._last_text = self._line.text()
-            elif is_enter:
-                self._name_limits()
-                return True
-            elif event.type() == QEvent.Type.FocusOut:
-                self._line.setText(self._last_text)
-                self.refused.emit(self._limits())
-        return super().eventFilter(watched, event)
 
 
 def number_in(text: str) -> int | None:
@@ -77,9 +26,9 @@ class NumberValidator(QValidator):
     def __init__(self, field: QLineEdit, most: int, least: int = 0) -> None:
         super().__init__(field)
         self._numbers = range(least, most + 1)
-        RangeGuard(field, field, lambda: OUT_OF_RANGE.format(least, most))
+        InputGuard(field, field, lambda: OUT_OF_RANGE.format(least, most))
 
-    @guarded(default=_INVALID)
+    @guarded(default=INVALID)
     def validate(self, text: str, position: int) -> tuple[QValidator.State, str, int]:
         """Return whether the text is acceptable."""
         number, states = number_in(text), QValidator.State
@@ -170,7 +119,7 @@ class SpinBox(QSpinBox):
         self.setValue(value)
         self.setToolTip(tip)
         self.lineEdit().setTextMargins(6, 0, 0, 0)
-        self.guard = RangeGuard(self, self.lineEdit(), self.limits_text)
+        self.guard = InputGuard(self, self.lineEdit(), self.limits_text)
 
     def limits_text(self) -> str:
         """Return a sentence that says what the field accepts."""
@@ -181,7 +130,7 @@ class SpinBox(QSpinBox):
             return self.minimum()
         return whole_number(text.removesuffix(self.suffix()))
 
-    @guarded(default=_INVALID)
+    @guarded(default=INVALID)
     def validate(self, text: str, position: int) -> tuple[QValidator.State, str, int]:
         """Return whether the text is acceptable. It can have separators, as in ``1,234``."""
         number, states = self._number_in(text), QValidator.State
@@ -199,6 +148,17 @@ class SpinBox(QSpinBox):
         super().focusInEvent(event)
         # A mouse click moves the text cursor after this event, so select the number later.
         QTimer.singleShot(0, self, self.selectAll)
+
+    @guarded
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Keep a text that isn't acceptable. The value stays what it was before the user typed."""
+        line = self.lineEdit()
+        typed, is_wrong = line.text(), self.guard.is_wrong
+        if not line.hasAcceptableInput():
+            line.setText(self.guard.last_text)
+        super().focusOutEvent(event)
+        if is_wrong:
+            line.setText(typed)
 
     @guarded
     def wheelEvent(self, event: QWheelEvent) -> None:

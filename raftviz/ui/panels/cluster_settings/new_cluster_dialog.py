@@ -13,6 +13,7 @@ from raftviz.files.startup_document import FIRST_CLUSTER
 from raftviz.system.plurals import counted
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items, row_layout
 from raftviz.ui.panels.cluster_settings.form import SettingsForm
@@ -85,7 +86,6 @@ class NewCluster(ScrollingDialog):
     def _show_error(self, text: str) -> None:
         self.error.setText(text)
         self.error.setVisible(bool(text))
-        self._is_error_new = bool(text)
 
     def _set_row(self, row: SettingRow, span: Span) -> None:
         self._set(row.setting, row.value_in(row.action(span)))
@@ -114,14 +114,10 @@ class NewCluster(ScrollingDialog):
 
     def _create(self, servers: int = 0) -> None:
         """Start the cluster, unless a typed value is invalid. ``servers`` replaces the size in the form."""
-        for editor in self.form.editors.values():
-            editor.finish()
+        finished = [editor.finish() for editor in self.form.editors.values()]
         if isinstance(focused := self.focusWidget(), QSpinBox):
             focused.clearFocus()  # This applies a typed number.
-        if self._is_error_new:
-            self._is_error_new = (
-                False  # If the field has its old value again, the next click works.
-            )
+        if self.form.isVisibleTo(self) and not (all(finished) and check_fields(self)):
             return
         self.accept()
         self._create_cluster(self._settings.with_size(servers or self._settings.servers))

@@ -69,10 +69,11 @@ class RowEditor(QObject):
             self._state = state
             self._show()
 
-    def finish(self) -> None:
-        """If the user is changing the value, end this change now."""
+    def finish(self) -> bool:
+        """If the user is changing the value, end this change now. Return False if the typed text is refused."""
         self.slider.finish()
         self._take_text()
+        return not self.field.isModified()
 
     def cancel(self) -> None:
         """If the user is changing the value, discard this change."""
@@ -95,6 +96,7 @@ class RowEditor(QObject):
             self.slider.show_values(span, state.default[0])
         if not self.field.isModified():
             self.field.setText(text)
+            set_style_property(self.field, "wrong", None)
         tip = obstacle_text(state.obstacle) if state.obstacle else row.about
         for widget in (self.title, self.slider, self.field):
             widget.setEnabled(not state.obstacle)
@@ -123,7 +125,8 @@ class RowEditor(QObject):
         try:
             span = self.row.parse(without_control_characters(self.field.text()))
         except ScriptError as error:
-            if not self.field.hasFocus():
+            set_style_property(self.field, "wrong", "true")
+            if not (self.field.hasFocus() or self.field.text()):
                 self.cancel()
             self.failed.emit(with_full_stop(f"{self.row.title}: {error.message}"))
         else:
@@ -141,7 +144,7 @@ class _ValueField(SelectingInput):
     """A text field that is as wide as a typical range."""
 
     def __init__(self) -> None:
-        super().__init__(maxLength=40)
+        super().__init__()
         self.setProperty("value", "true")
         self.setAlignment(Qt.AlignmentFlag.AlignRight)
 

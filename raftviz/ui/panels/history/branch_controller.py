@@ -19,7 +19,6 @@ from raftviz.core.session.session import Session
 from raftviz.core.session.undo import EditError, free_name
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Branch, BranchLabel
 from raftviz.system.plurals import counted
-from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.icons import branch_icon
 from raftviz.ui.base.theme.theme import BRANCH_COLORS, LIGHT, Theme, shape_words
@@ -349,7 +348,6 @@ class NameAndNoteDialog(ScrollingDialog):
         super().__init__(title, parent, width=440)
         self._change = change
         self.name = QLineEdit(label.name)
-        self.name.setMaxLength(LONGEST_NAME)
         self.name.selectAll()
         self.caption = self._text_field(label.caption, "It appears on slides and shared pages.")
         self.note = self._text_field(label.note, "It's just for you. Your audience never sees it.")

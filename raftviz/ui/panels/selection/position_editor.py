@@ -46,6 +46,7 @@ class PositionEditor(QWidget):
         self._shown: Position | None = None
         self._series: tuple[Session, ...] = ()
         """The whiteboards that have followed each other by edits."""
+        self._written_in: Session | None = None
         self._is_editing = False
         self.mistake = ""
         """Why the text is no position, or an empty text."""
@@ -56,7 +57,7 @@ class PositionEditor(QWidget):
         self.text.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)
         self._pause = QTimer(self, singleShot=True, interval=_PAUSE_MS)
         self._pause.timeout.connect(self.read)
-        self.text.textChanged.connect(self._pause.start)
+        self.text.textChanged.connect(self._wait_for_pause)
         self.text.setToolTip(
             "Type or paste logs, starting with S1's. You can add “leader”, “down”, or “term 4”."
         )
@@ -89,6 +90,17 @@ class PositionEditor(QWidget):
         """Whether an edit of the position, or its undo, has opened the current session."""
         return self._controller.own_session in self._series
 
+    @property
+    def _is_unfinished(self) -> bool:
+        """Whether the user has typed a text in this run that isn't a position yet."""
+        is_here = self._written_in is self._controller.session
+        is_open = self.mistake or self._pause.isActive()
+        return bool(is_here and is_open and self.text.toPlainText().strip())
+
+    def _wait_for_pause(self) -> None:
+        self._written_in = self._controller.session
+        self._pause.start()
+
     def follow(self) -> None:
         """Show the position of the displayed moment, unless the text already means it."""
         try:
@@ -100,7 +112,7 @@ class PositionEditor(QWidget):
         can_edit = session.is_on_whiteboard and not session.staging.permissions.is_strict
         self.editing.setVisible(shown is not None and can_edit)
         self._follow_editing()
-        if shown != self._shown:
+        if shown != self._shown and not self._is_unfinished:
             self._shown, self.mistake = shown, ""
             with suppress(ScriptError):
                 if read_position(self.text.toPlainText()) == shown:

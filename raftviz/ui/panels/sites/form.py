@@ -11,6 +11,7 @@ from raftviz.ui.base.qt.menu_keys import keep_keys
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.widgets.buttons import CheckBox, option_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.labels import ElidedLabel, text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SelectingInput, SpinBox
@@ -58,7 +59,7 @@ class SitesForm(QWidget):
         self._area.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.error = text_label(tone="broken")
         self.error.hide()
-        self.start = option_button("Start cluster", self.submitted.emit)
+        self.start = option_button("Start cluster", self._submit)
         self.start.setProperty("primary", "true")
         self.cancel = option_button("Cancel", self.cancelled.emit)
         foot = row_layout(None, (self.start, 1), self.cancel)
@@ -179,6 +180,10 @@ class SitesForm(QWidget):
         """Select the first site's name, so that typing replaces it."""
         self._rows[0][0].setFocus(Qt.FocusReason.TabFocusReason)
 
+    def _submit(self) -> None:
+        if check_fields(self):
+            self.submitted.emit()
+
     def _show_preset(self) -> None:
         if placement := PRESETS.get(self.presets.currentData()):
             self.show_draft(self.draft._replace(placement=placement))
@@ -213,7 +218,7 @@ class SitesForm(QWidget):
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Start the cluster if the user presses Enter in any field."""
         if Qt.Key(event.key()) in _ENTER:
-            self.submitted.emit()
+            self._submit()
         else:
             super().keyPressEvent(event)
 

@@ -14,7 +14,6 @@ from raftviz.core.scenario.condition_parser import parse_condition
 from raftviz.core.scenario.typed_text import TypedTextError
 from raftviz.core.session.event_search import EventPosition, TimePosition, parse_position
 from raftviz.core.sim.time_display import TimeDisplay
-from raftviz.system.condition_syntax import MAX_CONDITION
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.ui.base.qt.qt_guard import guarded
@@ -47,7 +46,6 @@ class _Asks(ScrollingDialog):
         self.line.setFont(mono_font(12))
         self.line.setPlaceholderText(hint)
         self.line.setAccessibleName(title)
-        self.line.setMaxLength(MAX_CONDITION)
         self.error = text_label(tone="broken")
         self.error.setMinimumHeight(self.fontMetrics().lineSpacing() * 2)
         self.error.setAlignment(Qt.AlignmentFlag.AlignTop)

@@ -89,6 +89,7 @@ class ClusterController:
         prompt = ActPrompt(
             len(controller.session.moment.servers),
             machine,
+            lambda act: refusal_of(controller.session, controller.session.as_meant(act)),
             self._context.window,
             controller.naming,
             controller.session.moment.network.sites,

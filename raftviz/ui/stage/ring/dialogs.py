@@ -1,10 +1,13 @@
 """The dialog in which the user types an action, such as "crash leader"."""
 
+from collections.abc import Callable
+
 from PySide6.QtCore import QStringListModel, Qt, Signal
 from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
 from raftviz.core.scenario.action_grammar import act_from_text, usage_of
 from raftviz.core.scenario.typed_text import keyword
+from raftviz.core.sim.actions.action import Action
 from raftviz.core.sim.actions.types import BY_WORD
 from raftviz.core.sim.links.sites import NO_SITES, Sites
 from raftviz.raft.addresses import STANDARD_NAMING, Naming
@@ -27,6 +30,7 @@ class ActPrompt(ScrollingDialog):
         self,
         servers: int,
         machine: str,
+        refusal_of: Callable[[Action], str],
         parent: QWidget | None = None,
         naming: Naming = STANDARD_NAMING,
         sites: Sites = NO_SITES,
@@ -35,9 +39,10 @@ class ActPrompt(ScrollingDialog):
         super().__init__("Type an action", parent, width=560)
         self._servers = servers
         self._machine = machine
+        self._refusal_of = refusal_of
         self._naming = naming
         self._sites = sites
-        self.line = QLineEdit(placeholderText="crash leader", maxLength=500)
+        self.line = QLineEdit(placeholderText="crash leader")
         self.line.setFont(mono_font(12))
         self.line.setAccessibleName("Action")
         completer = QCompleter(QStringListModel(list(BY_WORD), self), self)
@@ -73,6 +78,9 @@ class ActPrompt(ScrollingDialog):
         except ScriptError as error:
             self._error.setText(as_sentence(error.message))
             self.line.setCursorPosition(max(0, error.column - 1))
+            return
+        if refusal := self._refusal_of(act):
+            self._error.setText(as_sentence(refusal))
             return
         self.act_wanted.emit(act)
         self.accept()

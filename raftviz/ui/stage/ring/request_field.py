@@ -6,6 +6,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QGridLayout, QLineEdit
 
 from raftviz.core.scenario.action_grammar import act_from_text
+from raftviz.core.session.refusal import refusal_of
 from raftviz.core.sim.actions.types import Request
 from raftviz.core.sim.history import Moment
 from raftviz.raft.state_machine import commands_text
@@ -64,7 +65,7 @@ class RequestField(QFrame):
         self.setProperty("card", "true")
         self.setProperty("focused", "true")
         self.setAccessibleName("Write")
-        self.line = QLineEdit(maxLength=500)
+        self.line = QLineEdit()
         self.line.setFont(mono_font(12))
         self.line.setToolTip("Type a command. Use ↑ and ↓ to choose the server.")
         self.error = text_label(tone="broken")
@@ -196,6 +197,10 @@ class RequestField(QFrame):
             return
         assert isinstance(typed, Request)
         request = attrs.evolve(typed, target=typed.target or self.target)
+        session = self._controller.session
+        if refusal := refusal_of(session, session.as_meant(request)):
+            self._show_error(as_sentence(refusal))
+            return
         self.request_wanted.emit(request, not self.retries.isChecked())
 
     def _show_error(self, text: str) -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import attrs
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QGridLayout, QWidget
 
 from raftviz.files.output_file import OutputFile
 from raftviz.system.atomic_write import write_atomically
@@ -22,6 +22,7 @@ from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.input_guard import LimitedField, check_fields
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import PageArea, column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -48,9 +49,7 @@ class ExamDialog(Dialog):
         self._cache: exams.QuestionCache = {}
         self._drawing = BackgroundTask(self, context.controller.clock, lambda _: self._show(), ())
         self.exam: exams.Exam | None = None
-        self.title = QLineEdit(
-            opened.title if opened else exams.TITLE, maxLength=exams.LONGEST_TITLE
-        )
+        self.title = LimitedField(exams.LONGEST_TITLE, opened.title if opened else exams.TITLE)
         self.topics = {name: CheckBox(title) for name, (title, _) in exams.EXAM_SUBJECTS.items()}
         self.questions = SpinBox(
             1, exams.MOST_QUESTIONS, exams.QUESTIONS, "Each question has three parts."
@@ -194,7 +193,8 @@ class ExamDialog(Dialog):
 
     def ask_to_save(self) -> None:
         """Ask for the file of the sheets, and save the exam."""
-        self._ask_for_file(self._saved)
+        if check_fields(self):
+            self._ask_for_file(self._saved)
 
     def _ask_for_file(self, sheets: Path) -> None:
         self._context.ask_for_new_file("Save exam", "PDF (*.pdf)", str(sheets), self.save, self)

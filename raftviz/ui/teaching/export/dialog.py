@@ -12,6 +12,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import option_button, push_button
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.teaching.export.animation_form import AnimationForm
 from raftviz.ui.teaching.export.export_form import (
@@ -96,8 +97,8 @@ class ExportDialog(ScrollingDialog):
             group.addButton(button)
         self.preview, options = Preview(), QWidget()
         self._options = column_layout(options, margins=0)
-        self.copy = push_button("Copy", lambda: self.form.copy())  # noqa: PLW0108 - the form changes
-        self.save = push_button("Save…", lambda: self.form.save())  # noqa: PLW0108 - the form changes
+        self.copy = push_button("Copy", self._copy)
+        self.save = push_button("Save…", self._save)
         self.cancel = push_button("Cancel", self.reject)
         self.fill(
             row_layout(None, *self.kinds.values(), None, spacing=8),
@@ -127,6 +128,14 @@ class ExportDialog(ScrollingDialog):
         self._order_focus()
         self._allow(True)  # noqa: FBT003 - a slot
         self.form.preview()
+
+    def _copy(self) -> None:
+        if check_fields(self.form):
+            self.form.copy()
+
+    def _save(self) -> None:
+        if check_fields(self.form):
+            self.form.save()
 
     def _order_focus(self) -> None:
         """Let the Tab key reach the options before the buttons, although they are created later."""

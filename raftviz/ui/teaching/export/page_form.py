@@ -73,7 +73,7 @@ class PageForm(ExportForm):
         self._title = session.title or UNTITLED
         kinds = [kind for kind in _CONTENTS if kind not in _OF_LESSON or self._lesson]
         self.contents = ComboBox("Contents", [(_CONTENTS[kind][0], kind) for kind in kinds])
-        self.title = QLineEdit(maxLength=200)
+        self.title = QLineEdit()
         self.start, self.end = time_boxes(session, "page")
         self.question = QuestionChooser(self._sides[0].moment)
         self.faults = CheckBox("Let readers crash or isolate any server")

@@ -10,13 +10,12 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.time_display import SINCE_START, TimeDisplay, time_of_day_text
 from raftviz.core.sim.units import US_PER_MS
 from raftviz.ui.base.qt.qt_guard import guarded
+from raftviz.ui.base.widgets.input_guard import INVALID
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.teaching.export.model import suggested_range_ms
 
 _LATEST_MS = 2**31 - 1
 """The largest number that a field of Qt can contain. Logs can cover a longer time."""
-
-_INVALID = (QValidator.State.Invalid, "", 0)
 
 
 class TimeBox(SpinBox):
@@ -51,7 +50,7 @@ class TimeBox(SpinBox):
         """Return the time that a valid text means."""
         return super().valueFromText(text) if self._is_plain else self._parsed(text) or 0
 
-    @guarded(default=_INVALID)
+    @guarded(default=INVALID)
     def validate(self, text: str, position: int) -> tuple[QValidator.State, str, int]:
         """Return whether the text is a time of the run."""
         if self._is_plain:

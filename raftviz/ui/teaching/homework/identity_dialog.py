@@ -10,7 +10,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QRadioButton
 
 from raftviz.system.plurals import counted, ordinal
-from raftviz.system.text_rules import LONGEST_NAME, id_fault, name_fault, normal_id
+from raftviz.system.text_rules import id_fault, name_fault, normal_id
 from raftviz.teaching.homework.assignment import Assignment, AssignmentItem
 from raftviz.teaching.homework.hand_in import expected_score, submission_of, write_submission
 from raftviz.teaching.homework.submission import SUFFIX, Submission, SubmissionError
@@ -42,8 +42,8 @@ class _NameDialog(ScrollingDialog):
         self._store = store = self._lessons.progress.store
         self.needs_id = True
         name = "" if is_unnamed(store.student) else store.student
-        self.name = QLineEdit(name, maxLength=LONGEST_NAME)
-        self.student_id = QLineEdit(store.student_id(), maxLength=LONGEST_NAME)
+        self.name = QLineEdit(name)
+        self.student_id = QLineEdit(store.student_id())
         self._form = form = QFormLayout()
         form.addRow(field_label("Name", self.name), self.name)
         form.addRow(field_label("Student ID", self.student_id), self.student_id)

@@ -19,10 +19,10 @@ class PointsDialog(ScrollingDialog):
         super().__init__("Change points", parent, width=480)
         self._job, self._row, self._at = job, row, at
         item, points, change = job.assignment.items[at], row.points[at], row.changes[at]
-        self.points = QLineEdit("" if points is None else f"{points:g}", maxLength=8)
+        self.points = QLineEdit("" if points is None else f"{points:g}")
         self.points.setFixedWidth(self.fontMetrics().horizontalAdvance("0" * 10))
         remark = change.remark if change and not change.is_best_result else ""
-        self.remark = QLineEdit(remark, maxLength=1000)
+        self.remark = QLineEdit(remark)
         self.remark.setPlaceholderText("Your reason (the student can see it in Moodle)")
         self.fault = text_label(tone="broken")
         self.fault.hide()

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import (
     QDialog,
     QFileDialog,
     QHeaderView,
-    QLineEdit,
     QTreeWidget,
     QTreeWidgetItem,
 )
@@ -26,6 +25,7 @@ from raftviz.teaching.homework.corrections import Correction, correction_of
 from raftviz.teaching.homework.own_question import WrittenQuestion, question_lesson, question_of
 from raftviz.teaching.homework.packing import drawing_pools, packed, slides_with_copies
 from raftviz.teaching.lessons.final_test.links import is_test_link, read_link
+from raftviz.teaching.lessons.parsing.outline import LONGEST_TITLE
 from raftviz.teaching.slides.class_plan import (
     ENDING,
     MAX_POINTS,
@@ -43,6 +43,7 @@ from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.dialog import Answer, ConfirmDialog, Dialog
+from raftviz.ui.base.widgets.input_guard import LimitedField, check_fields
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -80,7 +81,7 @@ class AssignmentDialog(Dialog):
         self.path: Path | None = None
         """The file that was opened or saved last."""
         self.slides: list[Slide] = []
-        self.title = QLineEdit(_NEW.title, maxLength=200)
+        self.title = LimitedField(LONGEST_TITLE, _NEW.title)
         self.choices = HomeworkChoices(context.get(LessonController).known_lessons())
         self.choices.ticked.connect(self._tick)
         self.preview = StepPreview(getattr(context.window, "theme", LIGHT))
@@ -271,6 +272,8 @@ class AssignmentDialog(Dialog):
 
     def ask_to_save(self) -> None:
         """Ask for the name of the file, and save the assignment."""
+        if not check_fields(self):
+            return
         name = file_name_for(self._title) + ("-homework" if self._is_from_lecture else "") + ENDING
         is_same = self._opened.has_points and self._title == self._opened.title
         title = "Save your file (the students' page is saved next to it)"

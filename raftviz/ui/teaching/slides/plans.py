@@ -281,12 +281,13 @@ class ClassPlans(QObject):
 
     # Change the plan
 
-    def begin(self, slide: "Slide") -> None:
-        """Begin a new plan with this slide, and show the slide."""
+    def begin(self, slide: "Slide") -> str:
+        """Begin a new plan with this slide, and show the slide. See ``change``."""
         self._activities.begin(Occupation(Activity.CLASS))
-        self.add(slide)
+        refusal = self.add(slide)
         if self.show is not None:
             self.show.open(0)
+        return refusal
 
     def add(self, *added: "Slide", title: str = "") -> str:
         """Insert slides after the selected one. If no plan is open, begin a new plan. See ``change``."""

@@ -28,6 +28,7 @@ from raftviz.teaching.slides.class_plan import Slide
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.chunked_task import BackgroundTask
 from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.labels import field_label, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -78,7 +79,7 @@ class QuizDialog(Dialog):
         )
         self.finished.connect(self._background.stop)
         self.accepted.connect(lambda: save(self._result()))
-        self.ok = push_button("OK", self.accept)
+        self.ok = push_button("OK", self._submit)
         self.ok.setProperty("primary", "true")
         other = push_button("Another student", self._show_another)
         other.setAutoDefault(False)
@@ -124,6 +125,10 @@ class QuizDialog(Dialog):
     def _show_error(self, error: Exception | None) -> None:
         if error:
             self.preview.setPlaceholderText(as_sentence(str(error)))
+
+    def _submit(self) -> None:
+        if check_fields(self):
+            self.accept()
 
     def _show_another(self) -> None:
         self._student += 1

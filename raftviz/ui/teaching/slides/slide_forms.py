@@ -4,17 +4,19 @@ from collections.abc import Callable
 
 import attrs
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QDialogButtonBox, QFormLayout, QPlainTextEdit, QWidget
 
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.model.questions import Question
+from raftviz.teaching.lessons.parsing.outline import LONGEST_TITLE
 from raftviz.teaching.lessons.sharing.shared_run import ShareError
 from raftviz.teaching.slides import slide_runs
-from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.class_plan import LONGEST_SLIDE_TITLE, Slide
 from raftviz.teaching.slides.preparation import preparing
 from raftviz.teaching.slides.prepared_slide import SlideError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.input_guard import LimitedField, check_fields
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.number_input import SpinBox
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -38,6 +40,13 @@ class _FormDialog(ScrollingDialog):
         self.fault.setText(as_sentence(str(error)))
         self.fault.show()
 
+    def finish(self, fault: str) -> None:
+        """Close the dialog, or show why its contents were refused."""
+        if fault:
+            self.show_fault(fault)
+        else:
+            self.accept()
+
 
 class TitleDialog(_FormDialog):
     """Asks for the title of the class plan."""
@@ -47,13 +56,15 @@ class TitleDialog(_FormDialog):
         plan, show = plans.plan, plans.show
         assert plan is not None
         assert show is not None
-        self.title = QLineEdit(plan.title, maxLength=80)
+        self.title = LimitedField(LONGEST_TITLE, plan.title)
         self.title.selectAll()
         self.form.addRow("Title", self.title)
-        self.buttons.accepted.connect(self.accept)
-        self.accepted.connect(
-            lambda: plans.change(show.slides, show.number, self.title.text().strip())
-        )
+
+        def rename() -> None:
+            if check_fields(self):
+                self.finish(plans.change(show.slides, show.number, self.title.text().strip()))
+
+        self.buttons.accepted.connect(rename)
 
 
 class StepQuestionDialog(_FormDialog):
@@ -82,26 +93,27 @@ class StepQuestionDialog(_FormDialog):
 
     def finish(self, fault: str) -> None:
         """Close the dialog, or show why the story has refused the question."""
-        if fault:
-            self.show_fault(fault)
-        elif self._is_submitted:
-            self.accept()
+        if fault or self._is_submitted:
+            super().finish(fault)
 
 
 class TextSlideDialog(_FormDialog):
-    """Asks for the texts of a slide without stops, and calls ``save`` with the changed slide."""
+    """Asks for the texts of a slide without stops, and calls ``save`` with the changed slide.
+
+    If ``save`` returns a refusal, the dialog stays open.
+    """
 
     def __init__(
         self,
         context: AppContext,
         slide: Slide,
-        save: Callable[[Slide], object],
+        save: Callable[[Slide], str],
         question: Question | None = None,
     ) -> None:
         title, button = ("Edit slide", "Save") if slide.source else ("Add a slide", "Add slide")
         super().__init__(title, context.window, button)
         self._slide, self._save, self._question = slide, save, question
-        self.title = QLineEdit(slide.title, maxLength=300)
+        self.title = LimitedField(LONGEST_SLIDE_TITLE, slide.title)
         self.title.setPlaceholderText(slide.title or "What the class will see")
         self.note = QPlainTextEdit(slide.note, tabChangesFocus=True)
         self.note.setPlaceholderText("Only you can see these notes.")
@@ -132,13 +144,14 @@ class TextSlideDialog(_FormDialog):
 
     def submit(self) -> None:
         """Save the slide and close the dialog, or say what is wrong."""
+        if not check_fields(self):
+            return
         try:
             slide = self._written()
         except (ShareError, SlideError) as error:
             self.show_fault(error)
         else:
-            self.accept()
-            self._save(slide)
+            self.finish(self._save(slide))
 
 
 def is_text_slide(slide: Slide) -> bool:

@@ -36,9 +36,7 @@ class DuelCard(QWidget):
         self._title = text_label(bold=True)
         self.score, self.record = text_label(tone="accent"), text_label()
         self.page = PageBrowser("The duel's code")
-        self.player = QLineEdit(
-            context.preferences.student, placeholderText="Your name", maxLength=40
-        )
+        self.player = QLineEdit(context.preferences.student, placeholderText="Your name")
         self.servers = ComboBox("Cluster size", [(f"{size} servers", size) for size in SIZES])
         self.servers.activated.connect(self._resize_cluster)
         again = push_button("Try again", duels.cluster.restart)

@@ -6,7 +6,6 @@ from PySide6.QtCore import QObject, QSize, Signal
 from PySide6.QtWidgets import QLineEdit
 
 from raftviz.core.sim.units import US_PER_S, ms
-from raftviz.system.condition_syntax import MAX_CONDITION
 from raftviz.tools.futures.paper import GRAPHS, Graph
 from raftviz.tools.futures.question import DURATION_US, RUNS, FuturesQuestion
 from raftviz.tools.futures.request import OUTCOME_RUNS
@@ -24,7 +23,7 @@ _AUTOMATIC, _UNTIL_LEADER = -1, 0
 _UNTIL_LEADER_US = ms(10_000)
 """The longest duration of a future that ends at its first election."""
 
-_LONGEST_VALUES, _FIELD_LETTERS = 500, 29
+_FIELD_LETTERS = 29
 _AROUND_TEXT = "000000"
 """A text as wide as the padding and the arrow of a list."""
 
@@ -39,10 +38,9 @@ class _TypedField(QLineEdit):
 
     entered = Signal()
 
-    def __init__(self, name: str, longest: int, tip: str) -> None:
+    def __init__(self, name: str, tip: str) -> None:
         super().__init__()
         self.setAccessibleName(name)
-        self.setMaxLength(longest)
         self.setToolTip(tip)
         self.editingFinished.connect(self._finish)
 
@@ -90,9 +88,7 @@ class OutcomesForm(QObject):
         self._typed: dict[str, str] = {}
         self.varied = _ShortBox()
         self.label = field_label("Vary", self.varied)
-        self.values = _TypedField(
-            "Values", _LONGEST_VALUES, "Separate the values with commas, and press Enter."
-        )
+        self.values = _TypedField("Values", "Separate the values with commas, and press Enter.")
         self.runs = _ShortBox("Runs in each row", [(f"{n:,} runs", n) for n in _RUNS])
         lengths = [(f"for {seconds_words(time_us)}", time_us) for time_us in _DURATIONS_US]
         self.duration = _ShortBox(
@@ -109,7 +105,6 @@ class OutcomesForm(QObject):
         )
         self.condition = _TypedField(
             "Condition",
-            MAX_CONDITION,
             "Count the runs where a condition becomes true, such as candidates >= 2 or\n"
             'committed("x=1"). The “Find a moment” dialog lists what you can use in a condition.',
         )

@@ -13,6 +13,7 @@ from raftviz.system.plurals import counted
 from raftviz.ui.base.widgets.buttons import push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ScrollingDialog
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import add_items
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -96,6 +97,8 @@ class NewLiveCluster(ScrollingDialog):
         self.keep.setText(literal(f"Keep the data in {Path(path).name}") if path else _KEEP)
 
     def _start(self) -> None:
+        if not check_fields(self):
+            return
         settings = with_delay(live_settings(self.servers.value()), ms(self.delay.currentData()))
         self.accept()
         self._start_cluster(settings, self.folder)

@@ -10,6 +10,7 @@ from pytestqt.qtbot import QtBot
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.number_input import OUT_OF_RANGE, NumberInput, SpinBox
 from raftviz.ui.panels.cluster_settings.new_cluster_dialog import NewCluster
 from tests.ui.user import open_window
@@ -81,10 +82,18 @@ def test_enter_only_closes_a_dialog_with_an_acceptable_number(field, typed, acce
 
 
 @UNACCEPTABLE
-def test_leaving_an_unacceptable_text_brings_back_the_last_value(field, typed: str) -> None:
+def test_an_unacceptable_text_stays_when_the_user_leaves_it(field, typed: str) -> None:
     QTest.keyClicks(field, typed)
     field.clearFocus()
-    assert (field.value(), field.text(), field.property("wrong")) == (7, "7", None)
+    assert (field.text(), field.property("wrong")) == (typed, True)
+    assert not check_fields(field.window())
+
+
+@pytest.mark.parametrize("field", ["spin box"], indirect=True)
+def test_the_beginning_of_an_unacceptable_text_is_not_taken_as_the_value(field) -> None:
+    QTest.keyClicks(field, "51")
+    field.clearFocus()
+    assert field.value() == 7
 
 
 def test_a_number_can_be_typed_with_separators(qtbot: QtBot) -> None:

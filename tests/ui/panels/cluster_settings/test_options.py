@@ -130,6 +130,21 @@ def test_an_invalid_value_starts_no_cluster(person: Person) -> None:
     assert dialog.error.text().startswith("Latency: ")
 
 
+@pytest.mark.slow
+def test_an_invalid_value_stays_in_its_field_and_blocks_every_click(person: Person) -> None:
+    before = person.session
+    person.window.context.actions["new"].trigger()
+    dialog = person.window.findChildren(NewCluster)[-1]
+    dialog.more.click()
+    field = dialog.form.editors["Latency"].field
+    field.insert("soon")
+    typed = field.text()
+    for _ in range(2):
+        dialog.create_button.click()
+    assert (person.session is before, field.text()) == (True, typed)
+    dialog.reject()
+
+
 def test_the_options_of_a_recording_cannot_change(shared_window: SharedWindow) -> None:
     session = open_recording(str(asset_path("traces") / "two-leaders.jsonl"))
     person = shared_window.open(session)

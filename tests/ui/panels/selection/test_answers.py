@@ -4,6 +4,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtTest import QTest
+from shiboken6 import isValid
 
 from raftviz.core.session.selection import PickedEntry
 from raftviz.core.sim.actions import types as acts
@@ -334,3 +335,24 @@ def test_no_mark_covers_a_deleted_entry(person):
     marks = [piece.box for piece in pieces if getattr(piece.look, "lines", ()) == ("safe",)]
     assert marks
     assert not any(map(struck.touches, marks))
+
+
+def test_a_text_with_a_mistake_outlasts_a_move(person):
+    editor = panel(person).editor
+    editor.text.setPlainText("S1: 1 2 two")
+    editor.read()
+    click(person, "S2 crashes")
+    assert editor.text.toPlainText() == "S1: 1 2 two"
+
+
+def test_a_refused_term_stays_on_its_tile_until_the_position_changes(person):
+    panel(person).editor.editing.click()
+    click(person, "Type the term of S2's entry 2, or leave it blank to remove the entry")
+    field = person.window.focusWidget()
+    QTest.keyClicks(field, "3x")
+    field.clearFocus()
+    person.window.grab()
+    assert (field.isVisible(), field.text()) == (True, "3x")
+    click(person, "Add a server")
+    person.window.grab()
+    assert not isValid(field) or field.isHidden()

@@ -4,10 +4,12 @@ import pytest
 from shiboken6 import isValid
 
 from raftviz.core.session.settling_goal import NO_LEADER, SETTLED
+from raftviz.core.session.undo import LONGEST_NOTE
 from raftviz.core.sim.actions.types import Crash
 from raftviz.files.session_file import SessionFile
 from raftviz.system.generators import result_of
 from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.teaching.slides.editor.chapter_dialog import ChapterStrip
 from tests.ui.teaching.slides.class_window import one_screen, person, press
 
@@ -139,3 +141,27 @@ def test_a_click_after_typing_reaches_the_next_caption(qtbot, strip, first):
     second = strip.row.card_at(1).sentence
     second.setFocus()
     assert (strip.row.current, strip.focusWidget()) == (1, second)
+
+
+def test_a_long_note_and_a_title_with_quotation_marks_are_accepted(demo, strip):
+    title, note = 'The "old" leader', "x" * 2_115
+    strip.title.setText(title)
+    strip.note.setPlainText(note)
+    strip.note.finished.emit()
+    assert [(mark.name, mark.note) for mark in demo.session.bookmarks] == [(title, note)]
+
+
+def test_refused_texts_stay_in_their_fields_until_the_teacher_discards_them(strip):
+    title, text = "x" * 61, "word " * (LONGEST_NOTE // 5 + 1)
+    fields = strip.note, strip.row.card_at(1).sentence
+    strip.title.insert(title)
+    for field in fields:
+        field.setPlainText(text)
+    for name in ("leave-out", "done"):
+        strip.buttons[name].click()
+    strip.reject()
+    assert [strip.title.text(), *(field.toPlainText() for field in fields)] == [title, text, text]
+    assert strip.isVisible()
+    assert "61" in strip.message.text()
+    strip.findChild(ConfirmDialog).buttons[0].click()
+    assert not isValid(strip) or strip.isHidden()

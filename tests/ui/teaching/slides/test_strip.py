@@ -9,6 +9,7 @@ from raftviz.core.sim.actions.types import Crash
 from raftviz.teaching.lessons.library.catalog import classes_folder
 from raftviz.teaching.lessons.library.source import final_test_source
 from raftviz.teaching.lessons.model.final_test_numbers import NEW_TESTS
+from raftviz.teaching.slides.class_plan import Slide
 from raftviz.teaching.slides.story_lesson import lesson_obstacle
 from raftviz.ui.base.files.controller import KEPT
 from raftviz.ui.base.widgets.dialog import ConfirmDialog
@@ -18,6 +19,7 @@ from raftviz.ui.teaching.slides.assignment_dialog import AssignmentDialog
 from raftviz.ui.teaching.slides.editor.dialog import NO_POINTS, PLAYED, VOTE_REMOVED, StoryStrip
 from raftviz.ui.teaching.slides.editor.edits import StoryEdits
 from raftviz.ui.teaching.slides.editor.opening import edit_slide
+from raftviz.ui.teaching.slides.slide_forms import TextSlideDialog
 from raftviz.ui.teaching.slides.slide_list import SlideList
 from tests.teaching.slides.played_stories import REPEATED_REQUEST, played
 from tests.ui.teaching.slides.class_window import (
@@ -306,3 +308,22 @@ def test_a_new_vote_gets_the_focus(strip):
     button.setFocus()
     button.click()
     assert strip.focusWidget() is strip.row.card
+
+
+def test_typed_texts_outlast_a_change_of_the_contents(person):
+    person.window.lessons.ask_to_open("mine", "who-will-lead")
+    press(person, "add-slide")
+    strip = dialog_of(person)
+    strip.title.insert("My title")
+    strip.note.setPlainText("My note")
+    strip.contents.textActivated.emit(PLAYED)
+    assert (strip.title.text(), strip.note.toPlainText()) == ("My title", "My note")
+    strip.submit()
+
+
+def test_the_form_of_a_slide_stays_open_if_the_plan_refuses_the_slide(person):
+    dialog = TextSlideDialog(person.window.context, Slide(2, "Mine"), lambda _: "the plan is full")
+    dialog.show()
+    dialog.submit()
+    assert (dialog.isVisible(), dialog.fault.text()) == (True, "The plan is full.")
+    dialog.reject()

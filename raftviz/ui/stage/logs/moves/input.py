@@ -54,6 +54,7 @@ class RowsInput(QObject):
     """Emitted when the user wants to see the end of the running move."""
     menu_opening = Signal()
     """Emitted before the menu of a card is filled. A receiver can change the position."""
+    _term_outdated = Signal()
 
     def __init__(self, view: PaintedArea, repaint: Callable[[], None]) -> None:
         super().__init__(view)
@@ -67,6 +68,8 @@ class RowsInput(QObject):
         self._pressed: QPointF | None = None
         self._dragged: tuple[int, int] | None = None
         """The server and the index of the tile that the user drags."""
+        self._term_state: object = None
+        """The state of the cluster in which the last field for a term was opened."""
         view.installEventFilter(self)
         view.viewport().installEventFilter(self)
 
@@ -184,8 +187,17 @@ class RowsInput(QObject):
     def _open_below(self, offer: MoveOffer, menu: QMenu) -> None:
         menu.popup(self._view.viewport().mapToGlobal(QPoint(*map(round, offer.box.at(0, 1)))))
 
+    @property
+    def _state(self) -> object:
+        return self.model and self.model.state.moment.state
+
     def _ask_term(self, edit: PositionEdit, box: Box) -> None:
-        """Cover a tile or a server with a field for its term. Enter or a click elsewhere accepts it."""
+        """Cover a tile or a server with a field for its term. Enter or a click elsewhere accepts it.
+
+        A text that's no term stays until the user corrects it, presses Esc, or changes the position.
+        """
+        self._term_outdated.emit()
+        self._term_state = self._state
         field = KeyField(str(edit.term), self._view.viewport())
         field.setAccessibleName(edit.title)
         field.setValidator(NumberValidator(field, HIGHEST_TERM))
@@ -202,6 +214,7 @@ class RowsInput(QObject):
 
         field.entered.connect(lambda: close(accepts=True))
         field.editingFinished.connect(lambda: close(accepts=True))
+        self._term_outdated.connect(field.cancelled)
         field.cancelled.connect(lambda: close(accepts=False))
         field.show()
         field.setFocus()
@@ -211,6 +224,8 @@ class RowsInput(QObject):
 
     @guarded(default=False)
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.Paint and self._term_state is not self._state:
+            self._term_outdated.emit()
         if isinstance(event, QFocusEvent) and event.gotFocus() and event.reason() in _TAB_REASONS:
             self._focused = None  # Otherwise Tab would skip the offers up to the last used one.
             self._repaint()

@@ -237,9 +237,14 @@ class StepView {
     }
     if (kind === "number") {
       const field = Object.assign(element("input"), { inputMode: "numeric", value: this.marks.get(at) ?? "" });
-      field.oninput = () => mark(/^\s*(\d{1,6}|1000000)\s*$/.test(field.value) ? +field.value : null);
+      const fault = Object.assign(element("p.broken"), { role: "alert" });
+      field.oninput = () => {
+        const isNumber = /^\s*(\d{1,6}|1000000)\s*$/.test(field.value);
+        fault.textContent = isNumber || !field.value.trim() ? "" : "Enter a whole number from 0 to 1,000,000.";
+        mark(isNumber ? +field.value : null);
+      };
       field.addEventListener("keydown", (event) => event.key === "Enter" && confirm.click());
-      rows.push(element("label", "Your answer as a number", field));
+      rows.push(element("label", "Your answer as a number", field), fault);
     }
     const card = element(
       "div.question",

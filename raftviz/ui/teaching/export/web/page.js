@@ -823,7 +823,11 @@
     if (!choices.length) {
       const input = Object.assign(element("input"), { type: "text", inputMode: "numeric", size: 6 });
       input.setAttribute("aria-label", "Your answer as a number");
-      const submit = () => (/^\s*\d+\s*$/.test(input.value) ? choose(+input.value) : input.focus());
+      const submit = () => {
+        input.setCustomValidity(/^\s*\d+\s*$/.test(input.value) ? "" : "Enter a whole number, such as 3.");
+        if (input.reportValidity()) choose(+input.value);
+      };
+      input.oninput = () => input.setCustomValidity("");
       input.onkeydown = (event) => event.key === "Enter" && submit();
       buttons.push(input, button("button", submit, "Answer"));
     }

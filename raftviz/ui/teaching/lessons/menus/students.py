@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 from PySide6.QtWidgets import QLineEdit, QListWidget, QPushButton
 
 from raftviz.system.atomic_write import write_atomically
-from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore, StudentNameError
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.theme import LIGHT
@@ -153,7 +152,6 @@ class StudentsDialog(Dialog):
         self.names.setAccessibleName("Students")
 
         self.name = QLineEdit()
-        self.name.setMaxLength(LONGEST_NAME)
         self.name.setPlaceholderText("New student")
         self.name.setAccessibleName("New student's name")
         self.name.returnPressed.connect(self._add)

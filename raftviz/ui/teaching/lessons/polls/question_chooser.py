@@ -57,7 +57,7 @@ class QuestionChooser(QWidget):
         self.list.setSizeAdjustPolicy(
             ComboBox.SizeAdjustPolicy.AdjustToMinimumContentsLengthWithIcon
         )
-        self.text = QLineEdit(placeholderText="Will S2 become leader?", maxLength=300)
+        self.text = QLineEdit(placeholderText="Will S2 become leader?")
         self.condition = QLineEdit(placeholderText="leader == S2")
         self.condition.setToolTip("The “Scenario language” guide explains how to write conditions.")
         self._own = QWidget(self)

@@ -1,6 +1,6 @@
 """The form in which a teacher enters the votes of a class, and the bars with their result."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import partial
 from math import ceil
 
@@ -14,6 +14,7 @@ from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.base.widgets.buttons import link_button, option_button
+from raftviz.ui.base.widgets.input_guard import check_fields
 from raftviz.ui.base.widgets.labels import set_buddy, text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import DigitsInput, NumberInput
@@ -90,9 +91,10 @@ class PollForm(QWidget):
         if on_slide and (slide := lessons.audience.slide_text) and slide.is_narrow:
             text = "Continue"
         button = link_button if on_slide else option_button
-        self.done: QPushButton = button(text, submit)
+        self.done: QPushButton = button(text, lambda: self._if_counted(submit))
         self.again: QPushButton = button(
-            "Vote again", lambda: lessons.audience.vote_again(run, store())
+            "Vote again",
+            lambda: self._if_counted(lambda: lessons.audience.vote_again(run, store())),
         )
         self.again.setToolTip(
             "Keep these numbers and have the students vote again after a discussion."
@@ -104,6 +106,10 @@ class PollForm(QWidget):
         keep_small(self.done, self.again)
         self._show_controls()
         VoteKeys(self, self.hands, self.done)
+
+    def _if_counted(self, proceed: Callable[[], object]) -> None:
+        if check_fields(self):
+            proceed()
 
     def _show_controls(self) -> None:
         is_quiet = self._on_slide and not any(hands.text() for hands in self.hands)

@@ -12,15 +12,14 @@ from raftviz.core.session.undo import EditError
 from raftviz.system.generators import result_of
 from raftviz.system.platforms.keyboard import native_keys
 from raftviz.system.plurals import counted
-from raftviz.system.text_rules import LONGEST_NAME
 from raftviz.teaching.slides.chapter_draft import ChapterStory, TalkDraft
-from raftviz.ui.base.files.controller import DocumentController
+from raftviz.ui.base.files.controller import DocumentController, nothing
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.base.theme.stylesheet import set_style_property
 from raftviz.ui.base.widgets.buttons import CheckBox, push_button
-from raftviz.ui.base.widgets.dialog import Dialog
+from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.plain_text import as_sentence
@@ -38,10 +37,10 @@ class ChapterStrip(Dialog):
         self._context, self._talk, self._edits = context, talk, context.controller.edits
         self._first_edit = self._last_edit = self._edits.undo_stack.index()
         self._number, self._draft = 0, talk.draft(0)
-        self._whole = talk.whole()
+        self._whole, self._is_title_refused = talk.whole(), False
         self._shown = {*self._draft.kept}
         """The steps that have had a card since the chapter was selected. One that's left out stays in its place."""
-        self.chapters, self.title = QListWidget(), QLineEdit(maxLength=LONGEST_NAME)
+        self.chapters, self.title = QListWidget(), QLineEdit()
         self.note = SentenceField(self.chapters)
         self.note.setPlaceholderText("Only you can see these notes.")
         self.all_steps, self.message = CheckBox(""), text_label()
@@ -117,7 +116,8 @@ class ChapterStrip(Dialog):
                 stops = counted(len([mark for mark in marks if not mark or mark.is_kept]), "stop")
                 self.chapters.item(at).setText(f"{at + 1}. {chapter.title} · {stops}")
             self.chapters.setCurrentRow(number)
-        self.title.setText(draft.slide.title)
+        if not self._is_title_refused:
+            self.title.setText(draft.slide.title)
         self.note.show_text(talk.chapters[number].bookmark.note)
         self.all_steps.setText(f"Show left-out steps ({len(draft.steps) - len(draft.kept)})")
         self.row.show_draft(self._story())
@@ -155,31 +155,40 @@ class ChapterStrip(Dialog):
         return not fault
 
     def _take_typed(self) -> bool:
+        """Store what the teacher has typed, and return whether it was accepted. A refused text stays in its field."""
         talk, number, steps = self._talk, self._number, self._story().steps
         changes: list[Callable[[], object]] = [
-            partial(talk.reword, number, steps[at].index, text)
+            partial(card.sentence.store, partial(talk.reword, number, steps[at].index))
             for at, card in self.row.cards.items()
-            if (text := card.sentence.take_typed()) is not None
+            if card.sentence.is_typed
         ]
-        if (note := self.note.take_typed()) is not None:
-            changes.append(partial(talk.annotate, number, note))
+        if self.note.is_typed:
+            changes.append(partial(self.note.store, partial(talk.annotate, number)))
+        self._is_title_refused = False
         if (title := self.title.text().strip()) and title != self._draft.slide.title:
-            changes.append(partial(talk.rename, number, title))
+            changes.append(partial(self._rename, title))
+        if not changes:
+            self._say("")
         return not changes or self._apply(*changes)
 
+    def _rename(self, title: str) -> None:
+        try:
+            self._talk.rename(self._number, title)
+        except EditError:
+            self._is_title_refused = True
+            raise
+
     def _toggle_step(self) -> None:
-        self._take_typed()
-        index, is_kept = self.row.step.index, not self.row.card.is_kept
-        self._apply(partial(self._talk.keep, self._number, index, is_kept=is_kept))
+        if self._take_typed():
+            index, is_kept = self.row.step.index, not self.row.card.is_kept
+            self._apply(partial(self._talk.keep, self._number, index, is_kept=is_kept))
 
     def _undo(self) -> None:
-        self._take_typed()
-        if self._edits.undo_stack.index() > self._first_edit:
+        if self._take_typed() and self._edits.undo_stack.index() > self._first_edit:
             self._turn(self._edits.undo)
 
     def _redo(self) -> None:
-        self._take_typed()
-        if self._edits.undo_stack.index() < self._last_edit:
+        if self._take_typed() and self._edits.undo_stack.index() < self._last_edit:
             self._turn(self._edits.redo)
 
     def _turn(self, turn: Callable[[], None]) -> None:
@@ -203,6 +212,15 @@ class ChapterStrip(Dialog):
     @guarded
     def reject(self) -> None:
         """Close the strip. Without any change, the run doesn't get the proposed stops."""
+        close = super().reject
+        if self._take_typed():
+            close()
+        else:
+            answers = ("discard", "Discard text", close), ("cancel", "Keep editing", nothing)
+            ConfirmDialog("Close without this text?", self.message.text(), answers, self).open()
+
+    def close_with_run(self) -> None:
+        """Close the strip without a question, because its run is closing."""
         self._take_typed()
         super().reject()
 

@@ -9,14 +9,13 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import (
     QFormLayout,
     QHBoxLayout,
-    QLineEdit,
     QMenu,
     QPlainTextEdit,
     QPushButton,
 )
 
 from raftviz.teaching.lessons.model.questions import DecisionQuestion, Question
-from raftviz.teaching.slides.class_plan import Slide
+from raftviz.teaching.slides.class_plan import LONGEST_SLIDE_TITLE, Slide
 from raftviz.teaching.slides.prepared_slide import SlideError
 from raftviz.teaching.slides.slide_runs import question_directive
 from raftviz.teaching.slides.story import Story, StoryChange, starting_story
@@ -32,6 +31,7 @@ from raftviz.ui.base.widgets.buttons import CheckBox, push_button
 from raftviz.ui.base.widgets.combo_box import ComboBox
 from raftviz.ui.base.widgets.dialog import ConfirmDialog, Dialog
 from raftviz.ui.base.widgets.flow_row import FlowRow
+from raftviz.ui.base.widgets.input_guard import LimitedField, check_fields
 from raftviz.ui.base.widgets.labels import text_label
 from raftviz.ui.base.widgets.layouts import column_layout, row_layout
 from raftviz.ui.base.widgets.number_input import SpinBox
@@ -90,7 +90,8 @@ class StoryStrip(Dialog):
 
     def _form(self) -> QFormLayout:
         self.contents = ComboBox("Contents", [(text, text) for text in self._sources])
-        self.title, self.minutes = QLineEdit(maxLength=300), SpinBox(0, 999, 0)
+        self.title = LimitedField(LONGEST_SLIDE_TITLE, self.edits.draft.slide.title)
+        self.minutes = SpinBox(0, 999, 0)
         self.note = QPlainTextEdit(
             tabChangesFocus=True, placeholderText="Only you can see these notes."
         )
@@ -179,9 +180,7 @@ class StoryStrip(Dialog):
         self.other_answer.clicked.connect(
             lambda on: self.apply(choice_edit(shows_other_answer=on, skips_to_ending=skips))
         )
-        self.contents.textActivated.connect(
-            lambda text: self.apply(lambda _: starting_story(self._sources[text]()))
-        )
+        self.contents.textActivated.connect(lambda text: self.apply(partial(self._showing, text)))
         QShortcut(keys.Undo, self, partial(self.apply, edits.undone))
         QShortcut(keys.Redo, self, partial(self.apply, edits.redone))
         QShortcut(keys.Save, self, self.submit)
@@ -252,6 +251,12 @@ class StoryStrip(Dialog):
             typed.insert(0, lambda draft: draft.described(title, minutes, note))
         self.edits.apply(*edits, typed=typed)
 
+    def _showing(self, contents: str, draft: Story) -> StoryChange:
+        """Start over with other contents, but keep the texts that the teacher has typed."""
+        story = yield from starting_story(self._sources[contents]())
+        title = draft.slide.title if self.title.isModified() else ""
+        return story.described(title, story.slide.minutes, draft.slide.note or story.slide.note)
+
     def _change_step(self, edit: Callable[[Story, int], StoryChange]) -> None:
         self.apply(_at_step(self.row.card, edit))
 
@@ -294,7 +299,7 @@ class StoryStrip(Dialog):
         self.apply(self._saving_slide)
 
     def _saving_slide(self, draft: Story, then: Then = nothing) -> StoryChange:
-        if not self.result():  # A double click saves one slide.
+        if not self.result() and check_fields(self):  # A double click saves one slide.
             slides = yield from draft.finishing()
             self._forget_draft()  # Saving can close the run, whose copy must not keep the draft.
             try:

@@ -118,7 +118,7 @@ def edit_chapters(context: AppContext) -> None:
     def show() -> None:
         if talk.chapters:
             strip = ChapterStrip(context, talk)
-            context.controller.session_closing.connect(strip.reject)
+            context.controller.session_closing.connect(strip.close_with_run)
             context.open_dialog(strip)
         else:
             context.controller.show_status("This branch has no chapters yet. Add a bookmark first.")

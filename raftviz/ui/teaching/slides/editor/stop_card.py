@@ -1,5 +1,7 @@
 """One step in the strip: its small picture, its sentence, and the button *Ask here*."""
 
+from collections.abc import Callable
+
 from PySide6.QtCore import QEvent, Qt, QTimer, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence, QPainter, QPaintEvent, QPixmap
 from PySide6.QtWidgets import QFrame, QPlainTextEdit, QPushButton, QWidget
@@ -69,6 +71,11 @@ class SentenceField(QPlainTextEdit):
         before, self._known = self._known, self.toPlainText()
         self.document().clearUndoRedoStacks()
         return None if before == self._known else self._known
+
+    def store(self, change: Callable[[str], object]) -> None:
+        """Call ``change`` with the text. If it raises, the text stays in the field and still counts as typed."""
+        change(self.toPlainText())
+        self.take_typed()
 
     @guarded(default=False)
     def event(self, event: QEvent) -> bool:
