@@ -35,13 +35,13 @@ class Edit:
     """For an action: the position before it, on the branch that contains it."""
 
 
-def checked_name(name: str, taken: set[str]) -> str:
+def checked_name(name: str, taken: set[str], noun: str = "name") -> str:
     """Return a name without extra spaces. Raises EditError if the name is invalid or already used."""
     name = " ".join(name.split())
-    if fault := name_fault(name):
+    if fault := name_fault(name, f"the {noun}"):
         raise EditError(fault)
     if name in taken:
-        raise EditError(f"the name “{name}” is already taken")
+        raise EditError(f"the {noun} “{name}” is already taken")
     return name
 
 

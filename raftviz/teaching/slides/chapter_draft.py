@@ -112,7 +112,7 @@ class TalkDraft:
         """Change the title of a chapter."""
         own = self.chapters[number].bookmark
         taken = {other.name for other in self._session.bookmarks if other is not own}
-        self._describe(number, "rename a chapter", name=checked_name(title, taken))
+        self._describe(number, "rename a chapter", name=checked_name(title, taken, "title"))
 
     def annotate(self, number: int, note: str) -> None:
         """Change the private note of a chapter."""
