@@ -282,7 +282,13 @@ class ClassPlan:
     def renamed(self, title: str) -> "ClassPlan":
         """Return the plan with another title. An assignment keeps its id."""
         own_id = self.assignment_id if self.has_points else self.id
-        return attrs.evolve(self, title=title, head="", id=own_id)
+        return attrs.evolve(self, title=title, id=own_id).with_comments_of(self)
+
+    def with_comments_of(self, earlier: "ClassPlan") -> "ClassPlan":
+        """Return the plan with the comments in the front matter of ``earlier``, such as its former versions."""
+        lines = (line.strip() for line in earlier.head.splitlines())
+        comments = "".join(f"{line}\n" for line in lines if line.startswith("#"))
+        return attrs.evolve(self, head=self._front_matter(comments))
 
     @property
     def has_points(self) -> bool:
@@ -302,12 +308,14 @@ class ClassPlan:
     @property
     def text(self) -> str:
         """The text of the file."""
+        return "\n\n".join((self.head or self._front_matter(), *self._paragraphs())) + "\n"
+
+    def _front_matter(self, comments: str = "") -> str:
         title = json.dumps(one_line(self.title), ensure_ascii=False)
         own_id = f"id: {self.id}\n" if self.id else ""
         form = "form: page\n" if self.is_page else ""
         attacks = "attacks: on\n" if self.has_attacks else ""
-        head = self.head or f"---\ntitle: {title}\n{own_id}{form}{attacks}---"
-        return "\n\n".join((head, *self._paragraphs())) + "\n"
+        return f"---\n{comments}title: {title}\n{own_id}{form}{attacks}---"
 
     def _paragraphs(self) -> Iterator[str]:
         """Yield the text of each slide, and then one copy of each lesson they show."""

@@ -121,3 +121,9 @@ def test_a_plan_can_link_to_a_lesson_in_its_folder(tmp_path: Path) -> None:
     (tmp_path / "mine.md").write_text(sample_lessons.HEAD + sample_lessons.CRASH)
     (tmp_path / "a.plan.md").write_text(f"{HEAD}- 1 min: [Mine](lesson:mine)")
     assert check_lesson_or_plan(tmp_path / "a.plan.md", LESSONS) == []
+
+
+def test_a_renamed_plan_keeps_the_comments_in_its_front_matter() -> None:
+    plan = read_plan(b"---\ntitle: A\n# Bring the adapter.\n---\n- 1 min: **Hello**\n")
+    renamed = read_plan(plan.renamed("B").text.encode())
+    assert (renamed.title, "# Bring the adapter." in renamed.head) == ("B", True)

@@ -17,6 +17,7 @@ from PySide6.QtWidgets import (
 )
 
 from raftviz.files.scenario_files import file_name_for
+from raftviz.files.session_file import CHANGED_MEANWHILE
 from raftviz.system.atomic_write import write_atomically
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.plurals import counted
@@ -265,10 +266,22 @@ class AssignmentDialog(Dialog):
 
     def save_changes(self) -> None:
         """Save an opened assignment in its file. For a new one, ask for the name of a file."""
-        if self.path is not None and self._opened.has_points:
-            self.save(self.path)
-        else:
+        if self.path is None or not self._opened.has_points:
             self.ask_to_save()
+        elif self._is_changed_elsewhere(self.path):
+            answers = (
+                ("save-elsewhere", "Save as…", self.ask_to_save),
+                ("replace", "Replace", partial(self.save, self.path)),
+                ("keep", "Keep editing", nothing),
+            )
+            ConfirmDialog(f"Replace {self.path.name}?", CHANGED_MEANWHILE, answers, self).open()
+        else:
+            self.save(self.path)
+
+    def _is_changed_elsewhere(self, path: Path) -> bool:
+        with suppress(OSError):  # Saving reports the error, or creates a missing file.
+            return read_plan_bytes(path) != self._opened_data
+        return False
 
     def ask_to_save(self) -> None:
         """Ask for the name of the file, and save the assignment."""
@@ -345,6 +358,7 @@ class AssignmentDialog(Dialog):
         is_page = self.page.box.isChecked()
         plan = ClassPlan(self._title, tuple(self.slides), id=own_id, is_page=is_page)
         plan = plan.with_attacks_after(old if is_same else None)
+        plan = plan.with_comments_of(old) if is_same else plan
         earlier = old.slides if is_same else ()
         plan = self._packed(plan, earlier)
         for slide in plan.slides:

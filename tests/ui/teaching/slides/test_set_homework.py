@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QAbstractButton, QSpinBox
+from PySide6.QtWidgets import QAbstractButton, QFileDialog, QSpinBox
 
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.homework.own_question import WrittenQuestion
@@ -318,3 +318,27 @@ def test_a_second_rewording_can_be_saved_as_a_rewording(dialog, tmp_path: Path, 
     qtbot.waitUntil(lambda: "A majority" in path.read_text("utf-8"))
     (version,) = read_assignment(path.read_bytes()).former_versions
     assert version.items[0].questions[0].means("Two", "A majority")
+
+
+ONE_TEST = "---\n# Ask Dana first.\ntitle: A\nid: x1\n---\n- 1 point: [T](test:personal)\n"
+
+
+@pytest.mark.slow
+def test_saving_keeps_the_comments_in_the_front_matter(dialog, tmp_path: Path, qtbot) -> None:
+    (path := tmp_path / "a.plan.md").write_text(ONE_TEST, "utf-8")
+    dialog.load(path)
+    assert b"# Ask Dana first.\n" in saved(dialog, path, qtbot).data
+
+
+@pytest.mark.slow
+def test_the_first_answer_keeps_what_another_window_has_saved(
+    dialog, tmp_path: Path, qtbot
+) -> None:
+    (path := tmp_path / "a.plan.md").write_text(ONE_TEST, "utf-8")
+    dialog.load(path)
+    path.write_text(ONE_TEST.replace("1 point", "7 points"), "utf-8")
+    dialog.save_changes()
+    question_of(dialog, qtbot).buttons[0].click()
+    asking = dialog.findChild(QFileDialog)
+    assert Path(asking.selectedFiles()[0]) == tmp_path / "a-2.plan.md"
+    asking.reject()
