@@ -28,6 +28,7 @@ from raftviz.api.results import (
     response_info,
     server_info,
 )
+from raftviz.core.properties.client_operations import TOO_MANY_ORDERS
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.condition_parser import Condition, parse_condition
 from raftviz.core.scenario.parser import parse_scenario, read_statements
@@ -223,10 +224,13 @@ class Simulation:
 
     @property
     def violations(self) -> list[ViolationInfo]:
-        """All violations of properties of Raft so far."""
+        """All violations of properties of Raft so far. An empty list is a pass, so a check that gave up is an Error."""
+        session = self._session
+        if not session.violations and session.checker.has_given_up(session.branch):
+            raise Error(TOO_MANY_ORDERS)
         return [
             ViolationInfo(violation.property.name, in_ms(violation.time_us), violation.explanation)
-            for violation in self._session.violations
+            for violation in session.violations
         ]
 
     @property

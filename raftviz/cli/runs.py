@@ -10,7 +10,7 @@ import attrs
 import click
 
 from raftviz.cli import option_types, output
-from raftviz.cli.exit_codes import FAILED
+from raftviz.cli.exit_codes import BAD_INPUT, FAILED
 from raftviz.cli.file_arguments import FILE_OR_NAME
 from raftviz.cli.option_types import force_option, pattern_option
 from raftviz.cli.run_source import RunSource, step_option
@@ -77,7 +77,7 @@ def run(
     be a file or the name of a built-in scenario or lesson. You can also use logs from a real cluster.
 
     The exit code is 1 if one of Raft's properties was violated or a check in the scenario failed. It's 2 for
-    invalid input.
+    invalid input, or if too many operations overlap to check linearizability.
     """
     source = RunSource.of(scenario, pattern, step)
     out = trace and _trace_file(trace, scenario, source)
@@ -103,6 +103,8 @@ def run(
             click.echo(without_control_characters(line))
     if checker.violations or outcome.failures:
         sys.exit(FAILED)
+    if has_given_up:
+        sys.exit(BAD_INPUT)
 
 
 def _trace_file(path: Path, scenario: tuple[str, ...], source: RunSource) -> OutputFile:

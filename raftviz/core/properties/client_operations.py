@@ -216,6 +216,10 @@ class ResponseReader:
         self._read = max(self._read, count)
         return self._first.get(ResponseVerdict.BROKEN, count) < count
 
+    def has_given_up(self, count: int) -> bool:
+        """Return whether one of the responses that ``is_violated(count)`` has read couldn't be checked."""
+        return self._first.get(ResponseVerdict.UNKNOWN, count) < count
+
 
 # Test whether a history contains all data for the check
 

@@ -10,6 +10,7 @@ from raftviz.core.properties.client_operations import ResponseReader
 from raftviz.core.properties.former_lost_tickets import FormerView, was_ticket_lost
 from raftviz.core.properties.lost_tickets import is_ticket_lost
 from raftviz.core.properties.properties import PROPERTIES
+from raftviz.core.scenario.raft_facts import UnknownAnswerError
 from raftviz.core.scenario.value_types import (
     NUMBER,
     SERVER,
@@ -89,12 +90,16 @@ def _is_linearizable(cache: BranchStatisticsCache, scene: StateView) -> bool:
     """Return False if the check finds a response that no order of the operations explains.
 
     Unlike ``violated``, this also works in the temporary branch that answers a question.
+    Raises UnknownAnswerError if the check gave up.
     """
     branch, count = scene.place
     reader = _RESPONSE_READERS.get(cache)
     if reader is None or reader.branch is not branch:
         reader = _RESPONSE_READERS[cache] = ResponseReader(scene.history, branch, reader)
-    return not reader.is_violated(count)
+    is_violated = reader.is_violated(count)
+    if not is_violated and reader.has_given_up(count):
+        raise UnknownAnswerError("too many operations overlap to tell whether they're linearizable")
+    return not is_violated
 
 
 def _is_ticket_lost(scene: StateView) -> bool:
@@ -214,7 +219,7 @@ NAMES: dict[str, Name] = {
     ),
     "linearizable": Name(
         _is_linearizable,
-        "true unless a response on this branch has failed the linearizability check",
+        "whether the responses on this branch pass the linearizability check",
         SWITCH,
         needs_cache=True,
     ),
