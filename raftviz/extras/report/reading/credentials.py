@@ -1,4 +1,4 @@
-"""Mask the passwords and tokens in the lines of log files, because reports and recordings quote these lines."""
+"""Mask passwords, tokens, user names and stored data in the lines of log files, because reports and recordings quote them."""
 
 import re
 
@@ -13,7 +13,7 @@ _URL_USER = re.compile(
 )
 
 _KEYS = rb"""(?: (?P<password> pass(?:word|wd|phrase) | (?<![a-z])(?:pass|pwd) ) | token | secret(?:[ _-]?id)?
-    | credentials? | authorization | cookie | signature
+    | user[ _-]?name | credentials? | authorization | cookie | signature
     | (?:api|access|secret|private|encrypt|encryption|unseal|recovery)[ _-]?key(?:\ \d+)? )"""
 
 _SECRET_VALUE = re.compile(
@@ -31,14 +31,26 @@ _SECRET_VALUE = re.compile(
     re.VERBOSE | re.IGNORECASE,
 )
 
-_HINT = re.compile(rb"pass|pwd|token|secret|credential|authorization|cookie|signature|key|bearer")
+_STORED_DATA = re.compile(
+    rb"""(?<![\w-])((?:key|range_end|value):(""(?=[\w/])|\\{0,7}"))(?!\2).+?(?:(?<!\\)(?=\2)|$)"""
+)
+"""A client's keys and values in a request, which etcd logs as in ``put:<key:"a" value:"b" >``."""
+
+_HOME_FOLDER = re.compile(
+    rb"""((?:(?<![\w./])/home/|(?<![\w./])/Users/|:\\+Users\\+))[^\s/\\"',;]+"""
+)
+
+_HINT = re.compile(
+    rb"pass|pwd|token|secret|credential|authorization|cookie|signature|key|bearer|user|/home/"
+)
 """Few lines contain one of these words, and this search is much faster than that for the values."""
 
 
 def masked(line: bytes) -> bytes:
-    """Replace the credentials in URLs, and the values of keys such as ``password`` and ``token``."""
+    """Replace the credentials in URLs, and the values of keys such as ``password``, and the owners of home folders."""
     if b"@" in line:
         line = _URL_USER.sub(rb"\1" + MASK, line)
     if _HINT.search(line.lower()):
         line = _SECRET_VALUE.sub(rb"\g<key>" + MASK, line)
+        line = _HOME_FOLDER.sub(rb"\1" + MASK, _STORED_DATA.sub(rb"\1" + MASK, line))
     return line

@@ -44,6 +44,13 @@ LOG = hclog(
         r'error="{{\"password\":\"{} \\\" {}\"}}" term=3',
         '"{{""secret"":""{} {}""}}"',
         'cut off: password="{} {}',
+        r'"request":"header:<ID:1 username:\"{}\" >","took":"1s"',
+        r'"request":"put:<key:\"{}\" value:\"{}\" >","took":"1s"',
+        r'read-only range request "key:\"{}\" range_end:\"{}\" " took too long (1s)',
+        'put:<key:"{} \\" {}" value_size:5 >',
+        '"data-dir":"/home/{}/etcd"',
+        "opening /Users/{} failed",
+        r'"dir":"C:\\Users\\{}\\etcd"',
     ],
 )
 def test_only_the_credentials_are_masked(form):
@@ -63,6 +70,7 @@ def test_a_password_in_a_url_can_contain_any_sign(password):
         "failed to renew token: No cluster leader",
         "the token is old, and key=seat bypass=on",
         'token= term=3 password=""',
+        'range:<key:"" > took 1s at http://host/home/page',
         "http://host:8300/v1/kv/ann@example.org",
         "voters=[1@a:9093, 2@b:9093] listener=CONTROLLER://a:9093",
     ],
