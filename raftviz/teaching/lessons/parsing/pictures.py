@@ -39,7 +39,10 @@ MAX_BYTES = 8_000_000
 
 _PNG, _JPEG = b"\x89PNG\r\n\x1a\n", b"\xff\xd8\xff"
 _PNG_CHUNKS = (b"IHDR", b"PLTE", b"tRNS", b"IDAT", b"IEND")
-_JPEG_SCAN = b"\xff\xda"
+_JPEG_SCAN, _JPEG_END = b"\xff\xda", b"\xff\xd9"
+_JPEG_SEGMENT = re.compile(rb"(?s)\xff[\xc0-\xcf\xda-\xfe](..)")
+_JPEG_METADATA = re.compile(rb"(?s)\xff(?:[\xe1\xe3-\xed\xef\xfe]|\xe2(?!..ICC_PROFILE))")
+"""Comments and the segments of other programs, except those that describe the colors."""
 _MAX_SCANS = 100
 
 
@@ -177,7 +180,8 @@ def checked_picture(data: bytes) -> _Picture:
             return _Picture("png", data, prod(PngImageFile(_LimitedFile(data)).size))
         # Hide the Exif data, which Pillow would parse and warn about. The size isn't in there.
         header = _LimitedFile(data.replace(b"Exif\0\0", b"Exif\0\1"))
-        return _Picture("jpeg", data, prod(JpegImageFile(header).size))
+        pixels = prod(JpegImageFile(header).size)
+        return _Picture("jpeg", b"".join(_needed_segments(data)), pixels)
     except (OSError, SyntaxError, ValueError, struct.error) as error:
         raise PictureError("the file is damaged") from error
 
@@ -205,6 +209,19 @@ def _needed_chunks(data: bytes) -> Iterator[bytes]:
         if kind == b"IEND":
             return
         at += length + 12
+
+
+def _needed_segments(data: bytes) -> Iterator[bytes]:
+    """Yield the parts of a JPEG file that contain the pixels.
+
+    The other parts can say where a photo was taken and by whom, or show what was cropped away.
+    """
+    yield data[: (at := 2)]
+    while (segment := _JPEG_SEGMENT.search(data, at)) and not segment[0].startswith(_JPEG_SCAN):
+        at = segment.start(1) + int.from_bytes(segment[1])
+        if not _JPEG_METADATA.match(data, segment.start()):
+            yield data[segment.start() : at]
+    yield from data[at:].partition(_JPEG_END)[:2]
 
 
 _MAX_PARTS = 100_000

@@ -286,3 +286,10 @@ def test_a_painter_that_does_not_start_is_not_blamed_on_the_picture(
     (tmp_path / "a.svg").write_text(svg())
     with pytest.raises(ScriptError, match=f"didn't start .{cause}"):
         shown(tmp_path, "a.svg")
+
+
+@pytest.mark.parametrize("marker", [b"\xe1", b"\xe2", b"\xed", b"\xfe"])
+def test_a_jpeg_picture_loses_its_metadata_and_nothing_else(marker: bytes) -> None:
+    plain, private = image("JPG"), b"Exif\0\0Ann's home" + image("JPG")
+    segment = b"\xff" + marker + struct.pack(">H", len(private) + 2) + private
+    assert checked_picture(plain[:20] + segment + plain[20:] + b"a video").data == plain
