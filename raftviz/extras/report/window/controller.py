@@ -49,8 +49,6 @@ class LogController(QObject):
         self._sizes: list[int] = []
         """The sizes of the files when they were last read."""
         self._next: LogOpening | None = None
-        self._texts: dict[tuple[InputName, ...], str] = {}
-        """The patterns that the user has written, by the names of the files."""
         self._timer = QTimer(self, interval=_LOOK_MS)
         self._timer.timeout.connect(self._look)
         self._reading = BackgroundTask(
@@ -106,9 +104,7 @@ class LogController(QObject):
             self._filing.keep_before(lambda: self.open(names, pattern))
 
         self._controller.pause()
-        self._context.open_dialog(
-            ImportDialog(self._context, self._filing.folder, names, self._texts, go_on)
-        )
+        self._context.open_dialog(ImportDialog(self._context, self._filing.folder, names, go_on))
 
     def change_pattern(self) -> None:
         """Show which lines of the open logs are recognized, and let the user change the pattern."""

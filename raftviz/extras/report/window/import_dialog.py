@@ -1,5 +1,6 @@
 """The dialog in which the user describes what the lines of a log mean."""
 
+import zlib
 from collections import Counter
 from collections.abc import Callable, Generator, Sequence
 from html import escape
@@ -96,12 +97,12 @@ class ImportDialog(Dialog):
         context: AppContext,
         folder: str,
         names: Sequence[InputName],
-        texts: dict[tuple[InputName, ...], str],
         open_logs: Callable[[Sequence[InputName], LogPattern], object],
     ) -> None:
-        """Create the dialog. ``texts`` contains the text of the last pattern for each choice of files."""
+        """Create the dialog. The preferences keep the user's last pattern for each choice of files."""
         super().__init__("Import a log", context.window, width=1180, height=660)
-        self._folder, self._texts, self._open_logs = folder, texts, open_logs
+        self._folder, self._preferences, self._open_logs = folder, context.preferences, open_logs
+        self._suggested = ""
         self.finished.connect(self._keep_text)
         theme = THEMES.get(context.preferences.theme, LIGHT)
         self._colors = dict.fromkeys(FACTS, theme.term(len(_COLORED) + 1)) | {
@@ -216,12 +217,19 @@ class ImportDialog(Dialog):
         self.kinds.setCurrentIndex(self.kinds.findData(best if counts[best] else ""))
         self.hint.setVisible(not counts[best])
         self._take_kind()
-        if self.names in self._texts:
-            self._set_text(self._texts[self.names])
+        self._suggested = self.editor.toPlainText()
+        if own := self._preferences.value(self._key):
+            self._set_text(str(own))
+
+    @property
+    def _key(self) -> str:
+        paths = (Path(name).absolute() if isinstance(name, str) else name for name in self.names)
+        return f"patterns/{zlib.crc32(ascii(sorted(map(str, paths))).encode()):08x}"
 
     def _keep_text(self) -> None:
         if self.names:
-            self._texts[self.names] = self.editor.toPlainText()
+            text = self.editor.toPlainText()
+            self._preferences.keep(self._key, "" if text == self._suggested else text)
 
     def _take_kind(self) -> None:
         """Show the text of the chosen pattern. For own logs, guess the times and the servers."""

@@ -146,3 +146,12 @@ def test_html_in_a_log_is_shown_as_text(person: Person, tmp_path: Path) -> None:
 @pytest.mark.usefixtures("dialog")
 def test_an_unknown_format_opens_no_second_dialog(person: Person) -> None:
     assert not person.is_asked()
+
+
+@pytest.mark.slow
+def test_the_text_outlives_the_window(person: Person, dialog: ImportDialog) -> None:
+    dialog.editor.setPlainText(WINS)
+    names = dialog.names
+    dialog.reject()
+    person.window.context.open_dialog(ImportDialog(person.window.context, "", names, print))
+    assert shown(person).editor.toPlainText() == WINS
