@@ -50,6 +50,7 @@ class _SavedRecording:
     path: Path
     begins_us: int
     count: int
+    is_for_others: bool
 
 
 class OpenDraft(Protocol):
@@ -123,7 +124,7 @@ class DocumentController(QObject):
         self._recording: _SavedRecording | None = None
         self._question: QObject | None = None
         self._controller.session_changed.connect(self._session_changed)
-        self._controller.edits.edited.connect(self._update_modified)
+        self._controller.edits.edited.connect(self._edited)
         if not is_fresh(self.session):
             self._session_changed()
 
@@ -185,6 +186,10 @@ class DocumentController(QObject):
                 known = SessionFile(session)
         self._known = known
         self.autosave.reopen_copy()
+        self._update_modified()
+
+    def _edited(self) -> None:
+        self._is_discarded = False  # ``let_go`` only discards the changes so far.
         self._update_modified()
 
     def _update_modified(self) -> None:
@@ -297,8 +302,9 @@ class DocumentController(QObject):
         If the session has no file yet, ask the user for a file name. For a real cluster, save a
         recording.
         """
-        if saved := self._replaceable_recording:
-            self.write_recording(saved.path, then, keeps_notes=True)
+        saved = self._replaceable_recording
+        if saved and not (saved.is_for_others and self.filed.annotations):
+            self.write_recording(saved.path, then, keeps_notes=not saved.is_for_others)
             return
         path = self.filed.path
         if path is None or not self.session.history.is_repeatable:
@@ -412,7 +418,9 @@ class DocumentController(QObject):
         from raftviz.files.trace_files import Export, format_of
 
         session, form = self.session, format_of(path) or "jsonl"
-        saved = _SavedRecording(session, path, session.branch.begins_us, len(session.branch))
+        saved = _SavedRecording(
+            session, path, session.branch.begins_us, len(session.branch), not keeps_notes
+        )
         is_shortened = session.is_real_cluster and saved.begins_us > 0
         # Without a title, the window later shows the name of the file.
         title = "" if session.is_real_cluster else session.title

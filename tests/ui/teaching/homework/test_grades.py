@@ -10,6 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QLabel
 
+from raftviz.core.session.edits import add_bookmark
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.homework.grade_table import as_csv
@@ -252,6 +253,15 @@ def test_a_run_plays_and_leads_back_without_progress(person: Person, grades_of) 
     assert not person.window.filing.is_modified
     person.window.homework.grading.bar.back.click()
     assert dialog.work.isVisible()
+
+
+def test_a_teachers_change_to_a_students_run_is_unsaved_work(person: Person, grades_of) -> None:
+    dialog = grades_of(("1", "Ada", work()), text=PLAN)
+    open_first_student(dialog)
+    dialog.work.cards[0].playing[0].click()
+    person.window.controller.edits.apply(lambda: add_bookmark(person.session, "Here", "Discuss"))
+    assert person.window.filing.is_modified
+    person.window.homework.grading.bar.back.click()
 
 
 def test_the_roster_and_the_choice_are_remembered(person: Person, wrong: GradesDialog) -> None:

@@ -11,6 +11,7 @@ import pytest
 from PySide6.QtWidgets import QFileDialog
 from pytestqt.qtbot import QtBot
 
+from raftviz.core.session.edits import add_bookmark
 from raftviz.core.session.session import Session
 from raftviz.core.sim.actions import types as acts
 from raftviz.core.sim.actions.targets import leader_of
@@ -380,3 +381,12 @@ def test_the_dialog_asks_for_size_and_delay(qtbot: QtBot, tmp_path: Path) -> Non
     assert settings.servers == 5
     assert settings.latency_us[0] == ms(50)
     assert folder == tmp_path
+
+
+@pytest.mark.slow
+def test_saving_writes_no_notes_into_an_exported_recording(person: Person, tmp_path: Path) -> None:
+    person.window.filing.write_recording(path := tmp_path / "for-others.jsonl")
+    person.window.controller.edits.apply(lambda: add_bookmark(person.session, "Here", "SECRET"))
+    person.window.command_actions["save"].trigger()
+    assert b"SECRET" not in path.read_bytes()
+    person.window.findChild(QFileDialog).reject()
