@@ -18,10 +18,10 @@ SCALES = (0.8, 0.9, 1.0, 1.15, 1.3, 1.5, 1.75, 2.0)
 MOST_RECENT = 10
 """The maximum length of the lists of recent files and recent commands."""
 
-_RESETTABLE = ("look", "playback", "lessons", "start", "layout")
+_RESETTABLE = ("look", "playback", "lessons/folder", "lessons/student", "start", "layout")
 """The groups of settings that the button *Reset to defaults* deletes.
 
-The lists of recent files and recent commands belong to other groups.
+The lists of recent files and commands, and the number of a begun final test, aren't among them.
 """
 
 _LARGEST_FACTOR = 20
@@ -217,7 +217,7 @@ class Preferences(QObject):
     def _remove(self, group: str) -> None:
         if self._kept is not None:
             self._kept.remove(group)
-        for key in [key for key in self._here if key.startswith(f"{group}/")]:
+        for key in [key for key in self._here if f"{key}/".startswith(f"{group}/")]:
             del self._here[key]
 
     @property

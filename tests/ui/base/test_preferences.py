@@ -64,3 +64,11 @@ def test_two_processes_keep_each_others_items(tmp_path: Path) -> None:
     assert preferences.recent == preferences.recent_commands == newest_first
     assert preferences.own_code == preferences.own_programs == newest_first
     assert preferences.solved_rules == ("first", "second", "third")
+
+
+@pytest.mark.parametrize("in_memory", [True, False])
+def test_a_reset_keeps_the_way_to_a_begun_final_test(in_memory: bool) -> None:
+    preferences = Preferences(None if in_memory else saved_settings())
+    preferences.final_test = 30012
+    preferences.reset()
+    assert preferences.final_test == 30012
