@@ -365,11 +365,19 @@ class ClusterLog:
             max(part.end_us - offset_us for part, offset_us in timed),
         )
 
+    def whole_span_us(self) -> tuple[int, int]:
+        """Like ``span_us``, but count the lines that name no writer, unless they may be on a wrong clock."""
+        strays = [] if self._corrected() else [part for part in self.strays if part.is_timed]
+        times = [time_us for part in strays for time_us in (part.start_us, part.end_us)]
+        times = [*filter(self._is_set, times)]
+        if not times or any(part.is_timed for own in self._parts.values() for part in own):
+            times += self.span_us()
+        return min(times), max(times)
+
     def first_line_us(self) -> int:
         """Return the time of the first line, even if it names no writer or isn't about Raft."""
-        starts = [self.span_us()[0]]
+        starts = [self.span_us()[0], self.whole_span_us()[0]]
         if not self._corrected():  # otherwise, these lines may be on a wrong clock
-            starts += [part.start_us for part in self.strays if part.is_timed]
             starts += [file.span_us[0] for file in self.files if file.alive and not self.title]
         return min(starts)
 

@@ -229,23 +229,26 @@ class LogReport:
         lines = account.last_lines.values()
         if not any([line.is_timed for line in lines] or [file.alive for file in account.log.files]):
             return ""
-        ends = dict.fromkeys(map(self.clock, (account.start_us, account.end_us)))
+        start_us, end_us = account.log.whole_span_us()
+        is_partial = account.log.strays and account.log.shifted_clocks
+        subject = "The lines with a known writer" if is_partial else "The lines it recognized"
+        ends = dict.fromkeys(map(self.clock, (start_us, end_us)))
         times = " to ".join(ends)
         if (
             account.has_dates
             and account.log.files[0].time_kind == "date"
             and not self._words.has_years
         ):
-            times = f"{moment(account.start_us):%Y-%m-%d}, {times}"
+            times = f"{moment(start_us):%Y-%m-%d}, {times}"
         times += " UTC" if self._words.is_utc else ""
         if len(ends) == 1 and account.log.precision_us < US_PER_S:
-            return f". The lines it recognized all have the same time ({times})"
-        span_us, precision_us = account.end_us - account.start_us, account.log.precision_us
+            return f". {subject} all have the same time ({times})"
+        span_us, precision_us = end_us - start_us, account.log.precision_us
         span = span_text(span_us)
         if precision_us >= US_PER_S:
             most = span_text(precision_us * (2 if span_us else 1))
             span = f"about {span}" if span_us >= precision_us else f"less than {most}"
-        return f". The lines it recognized cover {span} ({times})"
+        return f". {subject} cover {span} ({times})"
 
     def unchecked(self) -> str:
         """Return a sentence about the properties of Raft that the logs do not show."""

@@ -5,7 +5,7 @@ import pytest
 from raftviz.extras.report.log_report import LogReport
 from raftviz.extras.report.reading.log_file import UnknownLogError, find_pattern
 from raftviz.extras.report.reading.log_source import LogSource
-from raftviz.extras.report.sentences.event_sentences import HOW
+from raftviz.extras.report.sentences.event_sentences import HOW, WHY
 from tests.extras.report.log_accounts import account_of
 from tests.extras.report.patterns.line_facts import KAFKA, META, facts_of
 from tests.extras.report.sample_logs import _patterns, _result, opened
@@ -189,3 +189,38 @@ def test_an_excerpt_that_begins_with_the_loss_of_the_role_tells_it(tmp_path, pro
 )
 def test_a_line_about_a_problem_is_read(program, line, key, value):
     assert value in values(program, line, key)
+
+
+OLD_EXCERPT = (
+    "09:12:40 [WARN] raft: Rejecting vote from a:8300 since we have a leader: b:8300",
+    "09:12:40 [ERR] raft: peer a:8300 has newer term, stopping replication",
+    "09:12:40 [INFO] raft: Node at b:8300 [Follower] entering Follower state",
+    "09:12:42 [WARN] raft: Rejecting vote from a:8300 since our last index is greater (914, 909)",
+    "09:12:44 [WARN] raft: Heartbeat timeout reached, starting election",
+)
+"""Only the third line says which server wrote it."""
+
+
+@pytest.fixture
+def old_excerpt(tmp_path):
+    lines = (f"2019/05/14 {line}" for line in OLD_EXCERPT)
+    return LogReport(account_of(tmp_path, "hashicorp-raft", *lines, file="pasted.log"))
+
+
+def test_a_line_without_a_writer_tells_who_had_a_higher_term(old_excerpt):
+    assert any("a:8300 had a higher term" in found.text for found in old_excerpt.problems())
+
+
+@pytest.mark.parametrize("why", ["leader", "log"])
+def test_a_line_without_a_writer_tells_why_a_vote_was_denied(old_excerpt, why):
+    assert any(WHY[why] in found.text for found in old_excerpt.problems())
+
+
+def test_the_stated_span_includes_the_lines_without_a_writer(old_excerpt):
+    assert "about 4 s (2019-05-14, 09:12:40 to 09:12:44)" in old_excerpt.summary()[0]
+
+
+@pytest.mark.parametrize("text", ["New leader elected", "new leader elected"])
+def test_a_leader_that_fails_to_confirm_its_role_is_no_longer_the_leader(text):
+    line = f"2019/05/14 09:12:40 [WARN] raft: {text}, stepping down"
+    assert values("hashicorp-raft", line, "event") == ["not-leader"]

@@ -23,12 +23,13 @@ HOW = {
 }
 """How a connection can fail."""
 
-_WHY = {
+WHY = {
     "log": "the candidate's log was behind",
     "voted": "the voter had already voted",
     "leader": "the voter still had a leader",
     "member": "the voter didn't recognize the candidate as a voting member",
 }
+"""Why a server can refuse its vote."""
 
 _PROBLEMS: Sequence[EventKind] = (
     "lost_data", "panic", "slow_disk", "late_heartbeat", "unreachable", "refused",
@@ -206,7 +207,7 @@ def _problem(words: ReportWording, events: Sequence[ServerEvent]) -> Statement:
 def _reasons(words: ReportWording, refusals: Sequence[ServerEvent]) -> str:
     """Return the sentences that say why servers refused their votes, as far as their lines say it."""
     details = sum((event.details for event in refusals), Counter[str]())
-    why = Counter({_WHY[detail]: lines for detail, lines in details.items() if detail in _WHY})
+    why = Counter({WHY[detail]: lines for detail, lines in details.items() if detail in WHY})
     if not why:
         return ""
     is_only = [*why.values()] == [sum(event.count for event in refusals)]

@@ -13,7 +13,7 @@ from raftviz.extras.report.conclusions.server_events import EPISODE_US
 from raftviz.extras.report.observations import Sight
 from raftviz.extras.report.patterns.log_facts import TOPIC_VALUES
 from raftviz.extras.report.patterns.log_pattern import LineTopic
-from raftviz.extras.report.sentences.event_sentences import when_repeated
+from raftviz.extras.report.sentences.event_sentences import WHY, when_repeated
 from raftviz.extras.report.sentences.wording import ReportWording, span_text
 from raftviz.extras.report.times.log_times import read_duration
 
@@ -38,9 +38,14 @@ _LEADER = LineTopic("A server saw {subject} as the leader{when}.")
 _REMOVAL = LineTopic("A server logged{when} that {subject} was no longer a member.")
 _NO_LEADER = LineTopic("A server didn't know of a leader{when}.")
 _FAILURE = LineTopic("A server's requests to {subject} failed{when}.")
+_NEWER_TERM = LineTopic("A server couldn't stay leader{when} because {subject} had a higher term.")
 _REFUSAL = LineTopic("A server denied {subject} a vote or pre-vote{when}.")
+_REFUSALS = {why: LineTopic(f"{_REFUSAL.says} Reason: {words}.") for why, words in WHY.items()}
 
-_STRAY = (*_EVENTS.values(), _VICTORY, _LEADS, _LEADER, _REMOVAL, _NO_LEADER, _FAILURE, _REFUSAL)
+_STRAY = (
+    *_EVENTS.values(), _NEWER_TERM, _VICTORY, _LEADS, _LEADER, _REMOVAL, _NO_LEADER, _FAILURE,
+    *_REFUSALS.values(), _REFUSAL,
+)  # fmt: skip
 """What lines without a writer can say, the most serious first."""
 
 _MOST_ALIKE = 3
@@ -94,17 +99,23 @@ class LineSentences:
         for sight in log.sights(frozenset({"topic"})):
             self._note(sight, *self._topic_of(sight))
         for sight in log.stray_sights():
-            found = self._topic_of(sight) if "topic" in sight.facts else self._event_of(sight.facts)
-            if found:
+            if "topic" in sight.facts:
+                self._note(sight, *self._topic_of(sight))
+            elif found := self._event_of(sight.facts):
                 self._note(sight, *found)
+            else:
+                for topic, other in self._others_in(sight.facts):
+                    self._note(sight, topic, self._words.name(other))
 
     def _topic_of(self, sight: Sight) -> tuple[LineTopic, str]:
         topics = self._account.log.files[sight.file].pattern.topics
         return topics[int(sight.facts["topic"])], sight.facts.get("subject", "")
 
     def _event_of(self, facts: Mapping[str, Any]) -> tuple[LineTopic, str] | None:
-        """Return what a line without a writer says, unless other lines already tell it."""
+        """Return what a line without a writer says about that writer, unless other lines already tell it."""
         event = facts.get("event", "")
+        if newer := facts.get("newer"):
+            return _NEWER_TERM, self._words.name(newer)
         if event in _EVENTS:
             return _EVENTS[event], facts.get("error", "") if event == "panic" else ""
         if facts.get("role") == "leader" and facts.get("term") and facts["term"] not in self._won:
@@ -117,15 +128,19 @@ class LineSentences:
             self._account.views or self._account.elections
         ):
             return _NO_LEADER, ""
+        return None
+
+    def _others_in(self, facts: Mapping[str, Any]) -> Iterator[tuple[LineTopic, int]]:
+        """Yield what a line without a writer says about other servers, unless other lines already tell it."""
+        refusal = _REFUSALS.get(facts.get("why", ""), _REFUSAL)
         for topic, kind, other in (
             (_LEADER, "leader", facts.get("leader") or facts.get("elected")),
             (_REMOVAL, "removed", facts.get("removed")),
             (_FAILURE, "unreachable", facts.get("unreachable")),
-            (_REFUSAL, "refused", facts.get("refused") or facts.get("pre_refused")),
+            (refusal, "refused", facts.get("refused") or facts.get("pre_refused")),
         ):
             if other and (kind, other) not in self._told:
-                return topic, self._words.name(other)
-        return None
+                yield topic, other
 
     def _note(self, sight: Sight, topic: LineTopic, subject: str) -> None:
         line, key = self._account.evidence(sight), (topic, sight.server, subject)

@@ -77,7 +77,7 @@ def _day_format(account: ClusterAccount) -> str:
     """Return a format for days that tells all days in the files apart."""
     if not account.has_dates:
         return ""
-    times = [account.start_us, account.end_us]
+    times = [*account.log.whole_span_us()]
     files = account.log.files
     if account.log.title:
         dated = (file for file in files if file.time_kind in ("date", "day without year"))
