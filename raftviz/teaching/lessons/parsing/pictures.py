@@ -12,8 +12,9 @@ import subprocess
 import threading
 import time
 import unicodedata
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from io import BytesIO
 from itertools import zip_longest
 from math import prod
@@ -212,16 +213,33 @@ def _needed_chunks(data: bytes) -> Iterator[bytes]:
 
 
 def _needed_segments(data: bytes) -> Iterator[bytes]:
-    """Yield the parts of a JPEG file that contain the pixels.
+    """Yield the parts of a JPEG file that contain the pixels, and which way is up.
 
     The other parts can say where a photo was taken and by whom, or show what was cropped away.
     """
     yield data[: (at := 2)]
+    has_exif = False
     while (segment := _JPEG_SEGMENT.search(data, at)) and not segment[0].startswith(_JPEG_SCAN):
         at = segment.start(1) + int.from_bytes(segment[1])
         if not _JPEG_METADATA.match(data, segment.start()):
             yield data[segment.start() : at]
+        elif data.startswith(b"Exif", segment.end()) and not has_exif:
+            has_exif = True
+            yield _orientation_segment(data[segment.end() : at])
     yield from data[at:].partition(_JPEG_END)[:2]
+
+
+def _orientation_segment(exif: bytes) -> bytes:
+    """Return a JPEG segment with only the orientation from a photo's Exif data, or nothing if it's upright."""
+    from PIL import ExifTags, Image  # noqa: PLC0415
+
+    found, kept, tag = Image.Exif(), Image.Exif(), ExifTags.Base.Orientation
+    with warnings.catch_warnings(action="ignore"), suppress(SyntaxError, ValueError, struct.error):
+        found.load(exif)
+        if found.get(tag) in range(2, 9):
+            kept[tag] = found[tag]
+            return b"\xff\xe1" + (len(data := kept.tobytes()) + 2).to_bytes(2) + data
+    return b""
 
 
 _MAX_PARTS = 100_000

@@ -8,9 +8,11 @@ import struct
 import sys
 import unicodedata
 import zlib
+from io import BytesIO
 from pathlib import Path
 
 import pytest
+from PIL import ExifTags, Image
 from PySide6.QtCore import QBuffer, QByteArray, QIODevice
 from PySide6.QtGui import QImage, QImageWriter
 
@@ -293,3 +295,11 @@ def test_a_jpeg_picture_loses_its_metadata_and_nothing_else(marker: bytes) -> No
     plain, private = image("JPG"), b"Exif\0\0Ann's home" + image("JPG")
     segment = b"\xff" + marker + struct.pack(">H", len(private) + 2) + private
     assert checked_picture(plain[:20] + segment + plain[20:] + b"a video").data == plain
+
+
+def test_a_photo_keeps_only_its_orientation() -> None:
+    exif = Image.Exif()
+    exif.update({ExifTags.Base.Orientation: 6, ExifTags.Base.Artist: "Ann"})
+    Image.new("RGB", (8, 4)).save(photo := BytesIO(), "JPEG", exif=exif)
+    kept = Image.open(BytesIO(checked_picture(photo.getvalue()).data)).getexif()
+    assert dict(kept) == {ExifTags.Base.Orientation: 6}
