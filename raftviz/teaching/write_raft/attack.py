@@ -54,10 +54,15 @@ _SHRINKING_STEPS, _STUCK_SHRINKING_STEPS = 40, 8
 
 
 class Attacker:
-    """Attacks one function. ``repelled`` is the run in which the attack ``won`` fails against it."""
+    """Attacks one function. ``repelled`` is the run in which the attack ``won`` fails against it.
 
-    def __init__(self, rule: str, function: Replacement, won: AttackScript | None = None) -> None:
-        self._functions, self._won = {rule: function}, won
+    ``code`` is the text of the student's file.
+    """
+
+    def __init__(
+        self, rule: str, function: Replacement, won: AttackScript | None = None, code: str = ""
+    ) -> None:
+        self._functions, self._won, self._code = {rule: function}, won, code
         self._attacks = stored_attacks(rule)
         self._search = harms_with(self._functions)
         self._suspects: list[AttackPlay] = []
@@ -74,7 +79,7 @@ class Attacker:
         if self._won:
             play = self._play(self._won)
             if self._is_proof(play):
-                return run_with_blame(play)
+                return run_with_blame(play, self._code)
             self.repelled = None if play.is_harm else play.to_run()
         found = (
             self._stored_harm()
@@ -107,7 +112,7 @@ class Attacker:
         """A sentence about an answer in the attacks that no correct solution gives, or an empty text."""
         answer = self._suspects[0].answers[0] if self._suspects else None
         if answer and EXERCISES[answer.rule].has_one_answer:
-            return wrong_call_sentence(answer.rule, answer.arguments, answer.result)
+            return wrong_call_sentence(answer.rule, answer.arguments, answer.result, self._code)
         return ""
 
     @cached_property
@@ -178,7 +183,7 @@ class Attacker:
             story = attrs.evolve(play.script.story, statements=moves)
             if self._is_proof(shorter := self._play(attrs.evolve(play.script, story=story))):
                 play = shorter
-        return run_with_blame(play)
+        return run_with_blame(play, self._code)
 
 
 def _continued(play: AttackPlay, *moves: str, waits: bool = False) -> AttackScript:

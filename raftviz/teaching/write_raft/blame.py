@@ -14,8 +14,11 @@ _SUSPECTS = 6
 """How many of the first differences from Raft are tested on their own."""
 
 
-def run_with_blame(play: AttackPlay) -> AttackRun:
-    """Return a run with the call that caused its harm. With Raft's rules, its script has to be harmless."""
+def run_with_blame(play: AttackPlay, code: str = "") -> AttackRun:
+    """Return a run with the call that caused its harm. With Raft's rules, its script has to be harmless.
+
+    ``code`` is the text of the student's file.
+    """
     run = play.to_run()
     if not (run.is_harm and play.answers):
         return run
@@ -34,7 +37,7 @@ def run_with_blame(play: AttackPlay) -> AttackRun:
         is_repeated = not prevents({guilty})
     answer = play.answers[guilty]
     record = next(iter(play.world.branch.records(answer.event, answer.event + 1)))
-    arguments = named_arguments(answer.rule, answer.arguments)
+    arguments = named_arguments(answer.rule, answer.arguments, code)
     call = BlamedCall(
         answer.rule, record.part, answer.event, arguments, value_text(answer.result), is_repeated
     )

@@ -10,8 +10,8 @@ To add an exercise:
    student's file could already use for a helper.
 2. Add an ``Exercise`` here, in the order of the course. Its task explains each parameter and whatever the
    lessons don't teach. The answer belongs in its hint. Give it a short title in ``chapter.py``.
-3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, and some
-   right ones to ``correct_solutions.py``.
+3. In ``tests/teaching/write_raft/``, add at least three wrong solutions to ``typical_mistakes.py``, some
+   right ones to ``correct_solutions.py``, and what holds for its arguments to ``test_real_arguments.py``.
 4. Run ``python -m tests.teaching.write_raft.measure_search --only NAME``. If finding a mistake takes more
    than a few seconds, add actions that expose it to ``tools/search/random/goal_sequences.py``. If it only
    does harm under a lasting fault, write an attack in ``timed_attacks.py``.
@@ -29,8 +29,8 @@ from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
-from raftviz.raft.server import Leader, Server
-from raftviz.teaching.write_raft.value_text import wrong_call_sentence
+from raftviz.raft.server import IDLE, Follower, Leader, ReplicationWindow, Server
+from raftviz.teaching.write_raft.value_text import call_text, named_arguments, wrong_call_sentence
 
 VIOLATES, SURVIVED, ERROR = "violates", "survived", "error"
 """The possible results of a student's rule: a run violates a property, no run does, or the rule cannot be used."""
@@ -62,7 +62,8 @@ class Exercise:
     - ``lines``: the ids of its lines of Figure 2 in ``core/reference/rulebook``, the main one first.
     - ``sample``: a call that shows the types without giving the answer away. Students see it from the start.
     - ``examples``: the calls that grade the function. All correct solutions have the same results for them,
-      and at least one is easy to get wrong. Never change them, because assignments are graded by them.
+      and at least one is easy to get wrong. Their arguments are states that a real server can have.
+      Never change the values that the task mentions, because assignments are graded by them.
     - ``preparation``: statements that define variables for the examples.
     - ``has_one_answer``: whether all correct solutions agree on every call, not just on the examples.
     """
@@ -85,7 +86,8 @@ _ALL = (
         "Does a server accept this leader?",
         "§5.1",
         task="Return whether a server accepts an AppendEntries request from a leader.\n\n"
-        "current_term is this server's term, and leader_term is the term in the request.",
+        "current_term is this server's term, and leader_term is the term in the request. Either one "
+        "can be higher.",
         hint="A lower term means the leader is stale, so reject it. The current leader has the same "
         "term as you, and a newer one has a higher term. Accept both.",
         lines=("refuse-old-leader",),
@@ -114,8 +116,8 @@ _ALL = (
         task="A server becomes a follower. Return its new voted_for: a server's id, or 0 for "
         "nobody.\n\n"
         "Until now, its term was current_term and its vote was voted_for. From now on, its term is "
-        "new_term. That's usually higher, but it's the same term if the server has just lost an "
-        "election.",
+        "new_term. That's usually higher, but it's the same term if the server only learns who won "
+        "this term's election.",
         hint="A vote belongs to its term. In a higher term, the server hasn't voted yet. If the term "
         "stays the same, so does the vote, or the server could vote twice.",
         lines=("voted-for",),
@@ -128,16 +130,16 @@ _ALL = (
         "Are these servers a majority?",
         "§5.2",
         task="Return whether these servers are enough to elect a leader.\n\n"
-        "voters holds the servers that voted yes, including the candidate. configuration.voters "
-        "lists every server in the cluster, which can have any size.",
+        "voters is a frozenset of the servers that voted yes, including the candidate. "
+        "configuration.voters lists every server in the cluster, which can have any size.",
         hint="It takes more than half of all the servers. Exactly half isn't enough, because the other "
         "half could elect a second leader.",
         lines=("win",),
-        sample="quorum({1, 2, 3}, Configuration((1, 2, 3)))",
+        sample="quorum(frozenset({1, 2, 3}), Configuration((1, 2, 3)))",
         examples=(
-            "quorum({1, 2}, Configuration((1, 2, 3)))",
-            "quorum({1, 2}, Configuration((1, 2, 3, 4)))",
-            "quorum({1, 2}, Configuration((1, 2, 3, 4, 5)))",
+            "quorum(frozenset({1, 2}), Configuration((1, 2, 3)))",
+            "quorum(frozenset({1, 2}), Configuration((1, 2, 3, 4)))",
+            "quorum(frozenset({1, 2}), Configuration((1, 2, 3, 4, 5)))",
         ),
     ),
     Exercise(
@@ -200,20 +202,18 @@ _ALL = (
         "§5.3",
         task="Return the highest index that the leader knows is stored on a majority.\n\n"
         "leader.match_index is a dictionary from each server, including the leader, to the last "
-        "index it's known to have. configuration.voters lists every server in the cluster, which "
-        "can have any size.",
+        "index it's known to have on disk. The leader's own disk can be behind its followers. "
+        "configuration.voters lists every server in the cluster, which can have any size.",
         hint="Sort the match indexes from highest to lowest, and count off more than half of the "
         "servers. The index where you stop is on all of them. With four servers, that's the third "
         "one.",
         lines=("commit",),
         sample="replicated_index(Leader(next_index={2: 6, 3: 6}, match_index={1: 7, 2: 5, 3: 5}, "
-        "flow={}), Configuration((1, 2, 3)))",
+        "flow=dict.fromkeys((2, 3), ReplicationWindow()), batched=5), Configuration((1, 2, 3)))",
         examples=(
-            "replicated_index(leader, Configuration((1, 2, 3)))",
-            "replicated_index(leader_of_4, Configuration((1, 2, 3, 4)))",
+            "replicated_index(*leader_and_configuration(match_index={1: 5, 2: 3, 3: 2}))",
+            "replicated_index(*leader_and_configuration(match_index={1: 5, 2: 5, 3: 2, 4: 2}))",
         ),
-        preparation="leader = Leader(next_index={}, match_index={1: 5, 2: 3, 3: 2}, flow={})\n"
-        "leader_of_4 = Leader(next_index={}, match_index={1: 5, 2: 5, 3: 2, 4: 2}, flow={})",
     ),
     Exercise(
         "commit_index_from",
@@ -234,7 +234,7 @@ _ALL = (
             "commit_index_from(request, Log.of_terms(1, 1, 1), 3)",
         ),
         preparation="request = AppendEntriesRequest(\n"
-        "    term=1, leader_id=2, prev_log_index=2, prev_log_term=1, entries=(), leader_commit=5\n"
+        "    term=2, leader_id=2, prev_log_index=2, prev_log_term=1, entries=(), leader_commit=5\n"
         ")",
     ),
     Exercise(
@@ -310,7 +310,7 @@ _ALL = (
         task="Return a follower's log after it accepts an AppendEntries request, which may have arrived "
         "late or twice.\n\n"
         "log is its log so far. entries holds one or more of the leader's entries, in order. They "
-        "may overlap the log, but they never leave a gap after it.",
+        "may overlap the log, but they never leave a gap after it. Each entry carries its command.",
         hint="If one of your entries has the same index as a new one but a different term, delete it "
         "and everything after it. Then append the entries you're missing. If nothing conflicts, "
         "delete nothing.",
@@ -319,7 +319,7 @@ _ALL = (
         examples=(
             "merge_entries(Log.of_terms(1), (Entry(index=2, term=2),))",
             "merge_entries(Log.of_terms(1, 1, 1), (Entry(index=2, term=2),))",
-            "merge_entries(Log.of_terms(1, 1, 1), (Entry(index=2, term=1),))",
+            "merge_entries(Log.of_terms(1, 1, 1), (Log.of_terms(1, 1)[2],))",
         ),
     ),
     Exercise(
@@ -371,12 +371,14 @@ _ALL = (
         hint="Write whenever current_term, voted_for, or log has changed. A log can change without "
         "getting longer. The server can rebuild everything else after a crash.",
         lines=("persist-first",),
-        sample="must_persist(Server(id=1), Server(id=1, log=Log.of_terms(1)))",
+        sample="must_persist(Server(id=1, current_term=1), "
+        "Server(id=1, current_term=1, log=Log.of_terms(1), role=Follower(leader_id=2)))",
         examples=(
             "must_persist(Server(id=1, current_term=3), Server(id=1, current_term=4))",
-            "must_persist(Server(id=1, voted_for=0), Server(id=1, voted_for=2))",
-            "must_persist(Server(id=1, log=Log()), Server(id=1, log=Log.of_terms(3)))",
+            "must_persist(Server(id=1, current_term=3), Server(id=1, current_term=3, voted_for=2))",
+            "must_persist(follower, follower.with_log(Log.of_terms(3)))",
         ),
+        preparation="follower = Server(id=1, current_term=3, role=Follower(leader_id=2))",
     ),
 )
 
@@ -399,8 +401,10 @@ _TYPES = (
     Collection,
     Configuration,
     Entry,
+    Follower,
     Leader,
     Log,
+    ReplicationWindow,
     Server,
 )
 
@@ -408,9 +412,21 @@ NAMES: dict[str, Any] = {kind.__name__: kind for kind in _TYPES}
 """The classes that a student's file can use without imports, by name."""
 
 
+def _leader_and_configuration(match_index: dict[int, int]) -> tuple[Leader, Configuration]:
+    """Return S1 as a leader that has sent each follower the entries it's missing, and its cluster."""
+    last = match_index[1]
+    next_index = {server: index + 1 for server, index in match_index.items() if server != 1}
+    flow = {
+        follower: ReplicationWindow((last,), first) if first <= last else IDLE
+        for follower, first in next_index.items()
+    }
+    return Leader(next_index, match_index, flow, last), Configuration(tuple(match_index))
+
+
 def results_of(exercise: Exercise, function: Callable[..., Any]) -> Iterator[Any]:
     """Run the examples of an exercise with ``function`` as the rule, and yield their results."""
     space: dict[str, Any] = {**NAMES, exercise.rule: function}
+    space["leader_and_configuration"] = _leader_and_configuration
     exec(exercise.preparation, space)
     for call in exercise.examples:
         yield eval(call, space)
@@ -431,20 +447,24 @@ def sample_result(exercise: Exercise) -> object:
     return eval(exercise.sample, {**NAMES, exercise.rule: correct_rule(exercise.rule)})
 
 
-def wrong_example(rule: str, function: Callable[..., Any], *, tells_answer: bool = True) -> str:
+def wrong_example(
+    rule: str, function: Callable[..., Any], code: str = "", *, tells_answer: bool = True
+) -> str:
     """If the student's function is wrong for an example, return a sentence about the first such example.
 
     Otherwise, return an empty text. Unless it ``tells_answer``, the sentence keeps Raft's result to itself.
+    ``code`` is the text of the student's file.
     """
     exercise = EXERCISES.get(rule)
     if exercise is None:
         return ""
     results = zip(results_of(exercise, function), correct_results(exercise), strict=True)
-    calls = zip(exercise.examples, results_of(exercise, lambda *arguments: arguments), strict=True)
-    for (call, arguments), (result, expected) in zip(calls, results, strict=True):
+    calls = results_of(exercise, lambda *arguments: arguments)
+    for arguments, (result, expected) in zip(calls, results, strict=True):
         if result == expected:
             continue
         if tells_answer:
+            call = call_text(rule, named_arguments(rule, arguments, code))
             return f"The example {call} should return {expected!r}, but it returned {result!r}."
-        return wrong_call_sentence(rule, arguments, result)
+        return wrong_call_sentence(rule, arguments, result, code)
     return ""

@@ -1,6 +1,6 @@
 """Call a student's rule, and detect mistakes that have nothing to do with Raft.
 
-A rule must return a value of the right type. It must not change its arguments, or remember anything
+A rule must return a value of the right type, or one that means the same as Raft's. It must not change its arguments, or remember anything
 between two calls. Otherwise, the simulation would not be repeatable.
 
 The student's code can also block or end its process in any way. These guards find the line that did it:
@@ -128,7 +128,7 @@ class OwnRule:
         self._clock.latest = self.name, arguments
         self._clock.begin()
         try:
-            result = self._function(*arguments)
+            result = self._typed(self._function(*arguments), arguments)
             wrong = "" if _has_type(result, self._expected) else _type_error(result, self._expected)
         except BaseException as error:  # noqa: BLE001 - a student's code can raise anything
             raise error_in_file(error, self._file_name, self.line) from None
@@ -140,6 +140,20 @@ class OwnRule:
             average = f"{self._clock.average_ms:.0f} ms"
             raise RuleError(f"{self.name} is too slow: each call takes {average}", self.line)
         return result
+
+    def _typed(self, result: Any, arguments: tuple[Any, ...]) -> Any:
+        """Return a result in the rule's own type, such as a tuple for a list.
+
+        A value such as None or 2.0 only counts if it means the same as Raft's result. Otherwise, the
+        student learns more from the error about its type than from an attack.
+        """
+        if get_origin(self._expected) is tuple and isinstance(result, list | tuple):
+            result = tuple(result)  # Another process can't load a student's named tuple.
+        if _has_type(result, self._expected):
+            return result
+        correct = correct_rule(self.name)(*arguments)
+        meaning = bool(result) if self._expected is bool else result
+        return correct if meaning == correct else result
 
 
 NOT_REPEATABLE = "returned different results for the same arguments. Its result must depend only on its arguments"

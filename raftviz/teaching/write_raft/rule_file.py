@@ -7,10 +7,12 @@ that ``protect_process`` protects.
 import ast
 import inspect
 import re
+import sys
 import warnings
 from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from traceback import walk_tb
+from types import ModuleType
 from typing import Any
 
 import attrs
@@ -21,7 +23,7 @@ from raftviz.system.input_errors import ScriptError, did_you_mean
 from raftviz.system.plurals import counted
 from raftviz.system.text_file import decode_text
 from raftviz.system.text_rules import elided
-from raftviz.teaching.write_raft.exercises import NAMES
+from raftviz.teaching.write_raft.exercises import EXERCISES, NAMES
 
 NESTED_TOO_DEEPLY = "the code is nested too deeply"
 """The reason if Python has too little memory for its parser."""
@@ -167,7 +169,7 @@ def find_rules(text: str, file_name: str) -> list[WrittenRule]:
     found: dict[str, WrittenRule] = {}
     others: list[str] = []
     for name, node in _definitions(tree):
-        if name in RULE_NAMES:
+        if name in RULE_NAMES and not _is_helper(name, node, tree):
             found[name] = WrittenRule(name, node.lineno, _is_written(node))
         else:
             others.append(name)
@@ -191,6 +193,16 @@ def _definitions(tree: ast.Module) -> Iterator[tuple[str, ast.stmt]]:
             )
 
 
+def _is_helper(name: str, node: ast.stmt, tree: ast.Module) -> bool:
+    """Return whether a student's helper happens to have the name of a rule without an exercise."""
+    calls = (part for part in ast.walk(tree) if isinstance(part, ast.Call))
+    if name in EXERCISES or all(ast.unparse(call.func) != name for call in calls):
+        return False
+    parameters = [part.arg for part in ast.walk(node) if isinstance(part, ast.arg)]
+    expected = [*inspect.signature(correct_rule(name)).parameters]
+    return parameters[: len(expected)] != expected
+
+
 def _is_written(node: ast.stmt) -> bool:
     """Return whether a function contains more than a docstring and ``raise NotImplementedError``."""
     if not isinstance(node, ast.FunctionDef):
@@ -208,11 +220,16 @@ def _is_placeholder(statement: ast.stmt) -> bool:
 
 def load_rule(text: str, file_name: str, name: str, line: int = 1) -> Callable[..., Any]:
     """Execute a student's file and return the rule that begins in this line. Raises RuleError."""
-    space: dict[str, Any] = {**NAMES, "__name__": "student_rules", "__file__": file_name}
+    module = ModuleType("student_rules")
+    space = vars(module)
+    space.update(NAMES, __file__=file_name)
+    sys.modules[module.__name__] = module  # A dataclass looks for its module there.
     try:
         exec(compile(text, file_name, "exec", dont_inherit=True), space)
     except BaseException as error:  # noqa: BLE001 - a student's code can raise anything
         raise error_in_file(error, file_name, line) from None
+    finally:
+        sys.modules.pop(module.__name__, None)
     function = space.get(name)
     if not callable(function) or inspect.isclass(function):
         raise RuleError(f"{name} must be a function", line)

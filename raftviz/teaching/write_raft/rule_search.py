@@ -162,7 +162,7 @@ def search_with_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSea
     try:
         return (yield from _try_rule(request, clock))
     except RuleError as error:
-        return RuleFailed(str(error), error.line, arguments=_latest_arguments(clock))
+        return RuleFailed(str(error), error.line, arguments=_latest_arguments(request, clock))
     except MemoryError:
         return SearchFailed(TOO_MUCH_MEMORY, line)
     except Exception as error:  # noqa: BLE001 - a wrong result can cause any exception in the algorithm
@@ -182,7 +182,7 @@ def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
     if isinstance(request, StormRequest):
         return _storm(request, clock)
     rule = _loaded(request, name, line, clock)
-    wrong = wrong_example(name, rule, tells_answer=not request.attacks)
+    wrong = wrong_example(name, rule, request.text, tells_answer=not request.attacks)
 
     def random_runs(wrong: str) -> Search:
         runs = min(request.runs, RUNS_AFTER_WRONG_EXAMPLE) if wrong else request.runs
@@ -191,7 +191,7 @@ def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
 
     # The attacks keep the promises of the exercises, such as complete logs. Other rules have none.
     if request.attacks and name in EXERCISES:
-        attacker = Attacker(name, rule, request.won)
+        attacker = Attacker(name, rule, request.won, request.text)
         return (yield from search_with_attacks(attacker, random_runs, wrong, line))
     finding = yield from random_runs(wrong)
     if wrong and not finding.found:
@@ -208,8 +208,8 @@ def _loaded(
     return own_rule.OwnRule(name, line, function, request.file_name, clock)
 
 
-def _latest_arguments(clock: own_rule.CallClock) -> NamedValues:
-    return named_arguments(*clock.latest) if clock.latest else ()
+def _latest_arguments(request: RuleRequest, clock: own_rule.CallClock) -> NamedValues:
+    return named_arguments(*clock.latest, request.text) if clock.latest else ()
 
 
 def _storm(request: StormRequest, clock: own_rule.CallClock) -> RuleFinding:
@@ -218,7 +218,7 @@ def _storm(request: StormRequest, clock: own_rule.CallClock) -> RuleFinding:
         for rule in find_rules(request.text, request.file_name)
         if rule.is_written and rule.name in EXERCISES
     }
-    return finding_of_run(run_storm(rules))
+    return finding_of_run(run_storm(rules, request.text))
 
 
 def _search_without_rule(request: RuleRequest) -> Iterator[SearchProgress]:
@@ -237,7 +237,7 @@ def _work(news: Connection, order: tuple[RuleRequest, Connection]) -> None:
     clock = own_rule.CallClock()
 
     def report(line: int) -> None:
-        news.send(RuleFailed(ENDLESS, line, arguments=_latest_arguments(clock)))
+        news.send(RuleFailed(ENDLESS, line, arguments=_latest_arguments(request, clock)))
 
     try:
         pipe = report_crashes(crash)

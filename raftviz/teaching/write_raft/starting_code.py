@@ -30,7 +30,7 @@ _LOG_HELP = (
     ("log.last_term", "the last entry's term, or 0 if the log is empty"),
     ("log.term_at(index)", "that entry's term, or None if it's missing. At index 0, it's 0."),
     ("log[index]", "that entry, or an IndexError. The first index is 1."),
-    ("for entry in log:", "each entry has entry.index and entry.term"),
+    ("for entry in log:", "each entry has entry.index, entry.term and entry.command"),
 )
 _NEW_LOG_HELP = (
     ("log.append(entries)", "a new log with this tuple of entries added at the end"),

@@ -13,10 +13,10 @@ from raftviz.teaching.write_raft.blame import run_with_blame
 from raftviz.tools.search.verdict.story import StoryScript
 
 
-def run_storm(functions: OwnFunctions) -> AttackRun:
-    """Return the run of the storm. This runs the student's code."""
+def run_storm(functions: OwnFunctions, code: str = "") -> AttackRun:
+    """Return the run of the storm. This runs the functions, which ``code`` defines."""
     play = AttackPlay(_storm_script(), functions, patience=LONG_PATIENCE)
-    run = attrs.evolve(run_with_blame(play), title="Your Raft in a storm")
+    run = attrs.evolve(run_with_blame(play, code), title="Your Raft in a storm")
     if run.is_harm:
         return run
     ending = (

@@ -42,7 +42,12 @@ def test_the_examples_name_each_field_of_a_message_or_server(exercise: Exercise)
     for code in (exercise.preparation, *exercise.examples):
         for call in ast.walk(ast.parse(code)):
             if isinstance(call, ast.Call) and isinstance(call.func, ast.Name):
-                has_fields = call.func.id not in (exercise.rule, "Configuration", "Log")
+                has_fields = call.func.id not in (
+                    exercise.rule,
+                    "Configuration",
+                    "Log",
+                    "frozenset",
+                )
                 assert not (has_fields and call.args), ast.unparse(call)
 
 

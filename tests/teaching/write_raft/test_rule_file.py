@@ -11,6 +11,7 @@ from raftviz.teaching.write_raft.rule_file import (
     RuleFileError,
     WrittenRule,
     find_rules,
+    load_rule,
     read_rules,
 )
 
@@ -106,3 +107,28 @@ def test_a_file_that_is_too_large_is_reported(tmp_path: Path) -> None:
 def test_a_path_that_is_not_a_file_is_reported(tmp_path: Path, name: str) -> None:
     with pytest.raises(RuleFileError, match="can't read"):
         read_rules(tmp_path / name)
+
+
+def test_a_helper_may_have_the_name_of_a_rule_without_an_exercise() -> None:
+    text = (
+        "def entry_term(log, index): return log.term_at(index)\n"
+        "def entries_match(log, index, term): return entry_term(log, index) == term\n"
+    )
+    assert [rule.name for rule in find_rules(text, "raft.py")] == ["entries_match"]
+
+
+def test_a_rule_without_an_exercise_stays_a_rule_if_another_one_calls_it() -> None:
+    text = (
+        "def accepts_term(current_term, message_term): return message_term >= current_term\n"
+        "def accepts_leader(mine, theirs): return accepts_term(mine, theirs)\n"
+    )
+    assert len(find_rules(text, "raft.py")) == 2
+
+
+def test_a_file_can_define_a_dataclass_with_postponed_annotations() -> None:
+    text = (
+        "from dataclasses import dataclass\n"
+        "@dataclass\nclass Vote:\n    cast: 'int'\n"
+        "def may_vote(voted_for, candidate_id): return Vote(voted_for).cast in (0, candidate_id)\n"
+    )
+    assert load_rule(text, "raft.py", "may_vote")(0, 2)

@@ -32,7 +32,7 @@ UNUSABLE = {
     "has too few parameters": ("x = 1\ndef may_vote(v): return True", 2, "candidate_id"),
     "has a wrong lambda": ("x = 1\nmay_vote = lambda v, c: v.x", 2, "x"),
     "returns nothing": ("x = 1\ndef may_vote(v, c): v == c", 2, "return"),
-    "returns a number as truth": ("x = 1\ndef may_vote(v, c): return v or c", 2, "2"),
+    "returns a number as truth": ("x = 1\ndef may_vote(v, c): return v or c", 2, "returned 1"),
     "returns truth as a number": ("x = 1\ndef vote_in_term(v, c, n): return True", 2, "True"),
     "returns a fraction": ("x = 1\ndef vote_in_term(v, c, n): return v / 1", 2, "3.0"),
     "returns a list": ("x = 1\ndef merge_entries(log, entries): return [*log]", 2, "Log"),
@@ -101,6 +101,28 @@ CORRECT = {
     "future import": """
         from __future__ import annotations
         def may_vote(v: Unknown, c: Unknown) -> Unknown: return v in (0, c)
+        """,
+    "truthy value": "def may_vote(v, c): return not v or v == c and c",
+    "None for no": "def may_vote(v, c):\n    if v in (0, c): return True",
+    "False for 0": "def vote_in_term(v, c, n): return n == c and v",
+    "list for a tuple": """
+        def indexes_after_success_reply(m, n, last, p, count):
+            return [max(m, p + count), max(m, p + count) + 1]
+        """,
+    "followers from next_index": """
+        def replicated_index(l, c):
+            (me,) = {*c.voters} - {*l.next_index}
+            return sorted(l.match_index[s] for s in (me, *l.next_index))[(len(c.voters) - 1) // 2]
+        """,
+    "whole entries compared": """
+        def merge_entries(log, entries):
+            new = [entry for entry in entries if entry not in log]
+            return log.truncate_from(new[0].index).append(new) if new else log
+        """,
+    "entries of the leader's own term trusted": """
+        def commit_index_from(r, log, commit):
+            known = max([r.last_new_index, *(e.index for e in log if e.term == r.term)])
+            return max(commit, min(r.leader_commit, known))
         """,
     "code for the command line": """
         def may_vote(v, c): return v in (0, c)

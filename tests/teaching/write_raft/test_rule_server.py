@@ -121,3 +121,12 @@ def test_code_that_cannot_be_loaded_is_reported(start: Start) -> None:
     server = start("import missing_module\ndef may_vote(voted_for, candidate_id): return True")
     assert server.failures["may_vote"].line == 1
     assert server.rules["may_vote"](1, 2) is False
+
+
+def test_a_named_tuple_arrives_as_a_tuple(start: Start) -> None:
+    server = start(
+        "from collections import namedtuple\n"
+        "Indexes = namedtuple('Indexes', 'match next')\n"
+        "def indexes_after_success_reply(*numbers): return Indexes(7, 8)\n"
+    )
+    assert server.rules["indexes_after_success_reply"](2, 3, 3, 2, 1) == (7, 8)
