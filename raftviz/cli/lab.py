@@ -163,6 +163,8 @@ def _text_of(result: RuleResult, file: Path, runs: int) -> str:
         if result.harm:
             message += f"\n  This violates {broken.title}."
         message += f"\n  {broken.title} means: {broken.statement}"
+    if result.caveat:
+        message += f"\n  {result.caveat}"
     return f"{MARKS[result.verdict]} {result.name}: {where}{message}"
 
 

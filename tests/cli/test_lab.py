@@ -8,6 +8,7 @@ from click.testing import CliRunner, Result
 
 from raftviz.cli import commands as cli
 from raftviz.files.trace_files import open_recording
+from raftviz.teaching.write_raft import caveats
 from raftviz.teaching.write_raft.exercises import EXERCISES
 from raftviz.teaching.write_raft.rule_file import find_rules
 from raftviz.tools.search.counterexample_session import CORRECT, OWN
@@ -96,6 +97,21 @@ def test_a_wrong_rule_gets_its_harm_and_the_call_that_caused_it(file: Path) -> N
     output = check(file, WRONG).output
     assert "S1 and S3 are both leaders in the same term." in output
     assert "S1 called may_vote(voted_for=1, candidate_id=3), which returned True." in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "formula",
+    [
+        "min(r.leader_commit, r.last_new_index) if r.leader_commit > commit else commit",
+        "max(commit, r.leader_commit)",
+    ],
+    ids=["figure 2", "whole tail"],
+)
+def test_a_followers_commit_is_told_of_the_gap_and_the_cap(file: Path, formula: str) -> None:
+    output = check(file, f"def commit_index_from(r, log, commit): return {formula}").output
+    assert caveats._GAP in output
+    assert caveats._CAP in output
 
 
 @pytest.mark.slow

@@ -33,6 +33,7 @@ class RuleFinding(SearchFinding):
     """The result of the attacks. ``run`` is the harm, or else the attack ``won`` failing."""
 
     run: AttackRun | None = None
+    caveat: str = ""
 
 
 @attrs.frozen
@@ -42,11 +43,12 @@ class RuleFailed(SearchFailed):
     arguments: NamedValues = ()
     run: AttackRun | None = None
     is_wrong_example: bool = False
+    caveat: str = ""
 
 
 def search_with_attacks(
     attacker: Attacker, search: Callable[[str], Search], wrong: str, line: int
-) -> RuleSearch:
+) -> Generator[SearchProgress, None, RuleFinding | RuleFailed]:
     """Attack a function, and then make the random runs of ``search(wrong)``.
 
     ``wrong`` tells of a wrong example. After the first runs, each progress has the phase ``SURVIVED``,

@@ -20,6 +20,7 @@ from raftviz.teaching.write_raft.attack_search import (
     finding_of_run,
     search_with_attacks,
 )
+from raftviz.teaching.write_raft.caveats import caveat_for
 from raftviz.teaching.write_raft.confinement import confine_to
 from raftviz.teaching.write_raft.exercises import (
     ERROR,
@@ -192,7 +193,8 @@ def _try_rule(request: RuleRequest, clock: own_rule.CallClock) -> RuleSearch:
     # The attacks keep the promises of the exercises, such as complete logs. Other rules have none.
     if request.attacks and name in EXERCISES:
         attacker = Attacker(name, rule, request.won, request.text)
-        return (yield from search_with_attacks(attacker, random_runs, wrong, line))
+        verdict = yield from search_with_attacks(attacker, random_runs, wrong, line)
+        return attrs.evolve(verdict, caveat=caveat_for(name, rule))
     finding = yield from random_runs(wrong)
     if wrong and not finding.found:
         return RuleFailed(wrong, line, is_wrong_example=True)
@@ -289,6 +291,7 @@ class RuleResult:
       is None.
     - ``run``: the run with the harm, or else the attack ``won`` failing against this code.
     - ``arguments``: the arguments of the call that caused an error.
+    - ``caveat``: why code that follows the paper literally, or that's right elsewhere, is wrong here.
     """
 
     name: str
@@ -304,11 +307,12 @@ class RuleResult:
     run: AttackRun | None = None
     arguments: NamedValues = ()
     is_wrong_example: bool = False
+    caveat: str = ""
 
     def as_json(self) -> dict[str, object]:
         """Return what ``lab check --json`` prints for this rule."""
         return attrs.asdict(
-            self, filter=attrs.filters.exclude("run", "arguments", "is_wrong_example")
+            self, filter=attrs.filters.exclude("run", "arguments", "is_wrong_example", "caveat")
         )
 
 
@@ -320,7 +324,11 @@ def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleR
         if not isinstance(news, RuleFailed):
             return result
         return attrs.evolve(
-            result, run=news.run, arguments=news.arguments, is_wrong_example=news.is_wrong_example
+            result,
+            run=news.run,
+            arguments=news.arguments,
+            is_wrong_example=news.is_wrong_example,
+            caveat=news.caveat,
         )
     verdict = VIOLATES if news.found else SURVIVED
     run = news.run if isinstance(news, RuleFinding) else None
@@ -337,6 +345,7 @@ def result_of(name: str, line: int, news: SearchFinding | SearchFailed) -> RuleR
         news.session,
         harm,
         run,
+        caveat=news.caveat if isinstance(news, RuleFinding) else "",
     )
 
 

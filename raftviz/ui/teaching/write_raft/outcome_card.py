@@ -176,8 +176,7 @@ class AttackOutcomeCard(QWidget):
         if outcome.is_late and is_present:
             yield _named("late", text_label(LATE.format(rule=result.name)))
         yield _verdict(_failure_text(result), "broken" if is_present else "")
-        if result.arguments:
-            yield _named("arguments", _code(_argument_lines(result.arguments)))
+        yield from _details(result)
         if _has_line(result) and is_present:
             show_line = partial(self.line_wanted.emit, result.line)
             tip = "Put the cursor on this line."
@@ -263,6 +262,13 @@ def _has_line(result: RuleResult) -> bool:
 def _failure_text(result: RuleResult) -> str:
     text = with_full_stop(result.harm or result.message)
     return f"Line {result.line}: {text}" if _has_line(result) else text
+
+
+def _details(result: RuleResult) -> Iterator[QLabel]:
+    if result.caveat:
+        yield _named("caveat", text_label(result.caveat))
+    if result.arguments:
+        yield _named("arguments", _code(_argument_lines(result.arguments)))
 
 
 def _argument_lines(arguments: NamedValues) -> str:

@@ -242,6 +242,11 @@ def test_nothing_explains_rafts_rule_after_a_harm(
     assert person.window.context.open_panel(PanelId.WHY).words[0] == FIND_IT_YOURSELF
 
 
+def test_a_caveat_stands_with_the_verdict(card: AttackOutcomeCard, processes: Processes) -> None:
+    processes.attack(WRONG, RuleFailed("wrong", 1, is_wrong_example=True, caveat="It has a gap."))
+    assert text(card, "caveat") == "It has a gap."
+
+
 def test_the_hint_waits_for_a_click(beaten: AttackOutcomeCard) -> None:
     assert not text(beaten, "hint")
     click(beaten, "show-hint")
