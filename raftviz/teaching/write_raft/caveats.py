@@ -15,7 +15,7 @@ _GAP = (
     "a higher leaderCommit."
 )
 _CAP = (
-    "The cap at the last new entry matters whenever a request ends before leaderCommit, as a heartbeat or "
+    "The min() with the last new entry matters whenever a request ends before leaderCommit, as a heartbeat or "
     "a partial batch can: the follower's later entries may be stale. It changes nothing if every request, "
     "even a heartbeat, carries the leader's whole tail, but a follower can't count on that."
 )
