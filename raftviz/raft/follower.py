@@ -61,7 +61,10 @@ def handle_append_entries(
             because += explain(why.FOLLOWER_COMMITS, server.id, leader=leader, index=commit_index)
         server, results = apply_committed(cluster, server, commit_index)
     answer = AppendEntriesResponse(
-        server.current_term, success=True, match_index=request.last_new_index, round=request.round
+        server.current_term,
+        success=True,
+        match_index=rules.acknowledged_index(request, server.log),
+        round=request.round,
     )
     because = because or narration.heartbeat_received(server.id, leader, request.term)
     # A message from the current leader resets the election timer (Figure 2, Followers).

@@ -269,6 +269,14 @@ def commit_index_from(
     return max(commit_index, min(request.leader_commit, request.last_new_index))
 
 
+def acknowledged_index(request: AppendEntriesRequest, log: Log) -> int:  # noqa: ARG001 - used by a variant
+    """Return the index a follower reports after it accepts a request: the last one the request covered.
+
+    Anything later in its log hasn't been compared with the leader's.
+    """
+    return request.last_new_index
+
+
 def match_index_after_success(
     server: Server,  # noqa: ARG001 - used by a variant
     match_index: int,
@@ -530,6 +538,8 @@ class Rules:
     timer_after_rejection: Callable[[], Timer] = timer_after_rejection
     term_after_stale_response: Callable[[int, ServerMessage], int] = term_after_stale_response
     answers_by_index: Callable[[], bool] = answers_by_index
+    answers_pre_vote: Callable[[int, int], bool] = extensions.answers_pre_vote
+    acknowledged_index: Callable[[AppendEntriesRequest, Log], int] = acknowledged_index
 
 
 RULES = Rules()

@@ -95,6 +95,12 @@ ROWS: Rows = {
     extensions.IGNORE_LATE_PRE_VOTE: ReasonWords(
         "{me} ignored {other}'s response <because> that pre-<vote> was already over.",
     ),
+    extensions.IGNORE_PRE_VOTE_REQUEST: ReasonWords(
+        "{me} was in <term> {term} and {other} was in term {their_term}, <so> {me} ignored {other}'s "
+        "pre-<vote> request.",
+        label="ignored[: other <term>]",
+        result="ignores it",
+    ),
     extensions.IGNORE_VOTE_REQUEST: ReasonWords(
         "{me} ignored {other}'s <vote> request <because> {working_leader}. This rule is meant to keep {other} "
         "from disrupting a working leader.",

@@ -137,7 +137,7 @@ _BY_REASON = {
         (reason.id for reason in (
             why.GRANT_VOTE, why.COUNT_VOTE, why.REFUSE_VOTE_ALREADY_VOTED, why.REFUSE_VOTE_STALE_TERM,
             extensions.GRANT_PRE_VOTE, extensions.REFUSE_PRE_VOTE_LEADER, extensions.IGNORE_VOTE_REQUEST,
-            why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG,
+            why.REFUSE_VOTE_GOOD_LOG, extensions.REFUSE_PRE_VOTE_GOOD_LOG, extensions.IGNORE_PRE_VOTE_REQUEST,
         )),
         MilestoneKind.VOTE,
     ),

@@ -14,17 +14,19 @@ from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.history import Moment, Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.quorum_counts import DECIDING_RULES, Counted, QuorumCount, count_quorum
-from raftviz.core.sim.server_cluster import with_rules
+from raftviz.core.sim.server_cluster import replaced_rules, with_rules
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.extensions.reads import note_round
 from raftviz.raft.extensions.reasons import ANSWER_READS, APPEND_CONFIGURATION, COUNT_PRE_VOTE
 from raftviz.raft.messages import AppendEntriesResponse
 from raftviz.raft.reasons import COUNT_VOTE, HOLD_COMMIT, LEADER_COMMITS, WIN_ELECTION, Explanation
-from raftviz.raft.rules import RULES
 from raftviz.raft.server import Candidate, Leader, Persistent, PreCandidate, Server
 
 _NEEDED_FOR_COPIES = frozenset({"log", "match_index", "commit_index", "current_term"})
 """The fields without which a recording does not show what a leader has counted."""
+
+_MATCH_RULES = "match_index_after_success", "indexes_after_success_reply", "acknowledged_index"
+"""If one of these rules is changed, a leader can count a copy that doesn't exist."""
 
 _COUNTING_REASONS = {
     COUNT_PRE_VOTE: (Counted.PRE_VOTES, "granted"),
@@ -140,10 +142,8 @@ def with_real_copies(
     if moment.history.is_recording:
         is_doubted = because is not None and because.wording == "corrected"
     else:
-        rules = with_rules(moment.history.cluster, moment.network.variants_of(leader.id), {}).rules
-        is_doubted = rules.match_index_after_success is not RULES.match_index_after_success
-        own = moment.history.own_rules
-        is_doubted |= "match_index_after_success" in own or "indexes_after_success_reply" in own
+        changed = {*replaced_rules(moment.network.all_variants), *moment.history.own_rules}
+        is_doubted = not changed.isdisjoint(_MATCH_RULES)
     if not is_doubted:
         return count
     index, term = count.number, leader.log.term_at(count.number)

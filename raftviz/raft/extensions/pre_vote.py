@@ -46,6 +46,9 @@ def handle_pre_vote_request(
 ) -> Transition:
     """Tell another server whether this server would vote for it, without changing any state."""
     rules, other = cluster.rules, request.candidate_id
+    if not rules.answers_pre_vote(server.current_term, request.term):
+        terms = {"term": server.current_term, "their_term": request.term - 1}
+        return without_messages(server, why.IGNORE_PRE_VOTE_REQUEST, other=other, **terms)
     # If no server has moved to a higher term, a leader can continue after a pause. Its heartbeats then
     # arrive earlier than the end of an election.
     leads = isinstance(server.role, Leader) and request.term == server.current_term + 1

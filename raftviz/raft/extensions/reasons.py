@@ -62,6 +62,7 @@ REFUSE_PRE_VOTE_GOOD_LOG = Reason("pre_vote_refused_good_log", "dissertation §9
 COUNT_PRE_VOTE = Reason("pre_vote_counted", "dissertation §9.6", "ask-pre-votes")
 NOTE_PRE_REFUSAL = Reason("pre_vote_not_received", "dissertation §9.6", "ask-pre-votes")
 IGNORE_LATE_PRE_VOTE = Reason("pre_vote_late", "dissertation §9.6", "ask-pre-votes")
+IGNORE_PRE_VOTE_REQUEST = Reason("pre_vote_request_ignored", "dissertation §9.6", "answer-pre-votes")
 IGNORE_VOTE_REQUEST = Reason("vote_request_ignored", "§6, dissertation §4.2.3", "protect-leader")
 HAS_NO_VOTE = Reason("not_a_voter", "dissertation §4.2", "leave-cluster")
 DOES_NOT_CAMPAIGN = Reason("campaign_off", "§5.2", "start-election")

@@ -27,6 +27,15 @@ def hears_from_leader(server: Server, heard_recently: bool) -> bool:  # noqa: FB
     return heard_recently and server.current_term > 0 and isinstance(server.role, Follower | Leader)
 
 
+def answers_pre_vote(current_term: int, proposed_term: int) -> bool:  # noqa: ARG001 - used by a variant
+    """Return whether a server answers a pre-vote request, which it does no matter what term it's in.
+
+    A pre-vote doesn't change the voter's term, so the two servers can stay in different terms. The
+    pre-candidate may still need this vote, or a no that tells it about the later term.
+    """
+    return True
+
+
 def keeps_leading(heard: Collection[int], configuration: Configuration) -> bool:
     """Return whether a leader can stay leader because a majority is still responding (dissertation §6.2).
 

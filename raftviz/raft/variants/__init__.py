@@ -105,6 +105,8 @@ VARIANTS: dict[str, Variant] = {
         electing.rejection_keeps_timer,
         electing.late_response_lowers_term,
         executing.result_matched_by_index,
+        electing.pre_vote_needs_same_term,
+        replicating.follower_reports_own_end,
     )
 }
 """All typical bugs that a user can enable, by name."""

@@ -453,3 +453,27 @@ def late_response_lowers_term(current_term: int, response: ServerMessage) -> int
     # A rejection without a conflict index means that the request had a lower term than the response.
     is_newer_than_request = not response.success and not response.conflict_index
     return response.term if is_newer_than_request else current_term
+
+
+@replaces(
+    "answers_pre_vote",
+    "dissertation §9.6",
+    "With PreVote, servers in different terms ignore each other",
+    "liveness",
+    safety=False,
+    slowdown="how long the cluster has no leader (forever, if no majority is in the same term)",
+    progress=Liveness.STUCK,
+)
+def pre_vote_needs_same_term(current_term: int, proposed_term: int) -> bool:
+    """Correct: a server answers every pre-vote request, even if the sender is in a different term.
+
+    Mistake: a pre-vote doesn't change anyone's term, so the code drops requests from other terms. etcd and
+    Canonical's raft library had a similar bug: they ignored the pre-vote of a server with a stale term.
+
+    Effect: the cluster can't make progress. A server that comes back with a stale term never learns the
+    current one. If the others need its vote, no one ever starts an election.
+
+    Safe: it's as if the network had lost those requests, which Raft tolerates. But without a leader, only
+    a pre-vote can bring a stale term up to date. If no majority is in the same term, no election starts.
+    """
+    return proposed_term == current_term + 1

@@ -41,6 +41,9 @@ _NEEDS = {
         _CHECK_QUORUM,
         is_met=lambda options: options.check_quorum or options.pre_vote or _LEASES.is_met(options),
     ),
+    "answers_pre_vote": NeededOption(
+        "pre_vote", value=True, title="PreVote", is_met=lambda options: options.pre_vote
+    ),
     "session_id": NeededOption(
         "sessions", 1, "sessions that expire", lambda options: options.sessions > 0
     ),

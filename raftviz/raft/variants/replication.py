@@ -1,7 +1,7 @@
 """Bugs in how leaders send log entries and how followers store them (§5.1, §5.3)."""
 
 from raftviz.raft.log import Command, Entry, Log
-from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration, quorum_index
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.variants.variant import PROGRESS, Liveness, replaces
@@ -281,3 +281,22 @@ def rejection_counted_twice(next_index: int, match_index: int, retry_index: int)
     if match_index == 0:
         next_index -= 1
     return min(next_index, retry_index)
+
+
+@replaces(
+    "acknowledged_index",
+    "§5.3",
+    "A follower acknowledges its whole log, not just the request",
+    "state_machine_safety",
+)
+def follower_reports_own_end(request: AppendEntriesRequest, log: Log) -> int:  # noqa: ARG001 - same signature as the rule
+    """Correct: a follower that accepts a request only acknowledges the entries up to the end of that request.
+
+    Mistake: the response reports the last index in the follower's log. But the log can go on past the
+    request, with entries from an old leader. Apache Ratis had this bug in its responses to heartbeats.
+
+    Effect: State Machine Safety is violated. The leader counts an old entry as a copy of its own, and
+    commits an entry that isn't on a majority. If the reported index is past the end of the leader's log,
+    the leader stops with an error instead.
+    """
+    return log.last_index

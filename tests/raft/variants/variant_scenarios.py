@@ -234,6 +234,14 @@ CASES = [
         0,
         3,
     ),
+    Case(
+        # S3 missed term 1, and S2 needs its vote.
+        "pre_vote_needs_same_term",
+        f"cluster 3 pre_vote=on\ncrash S3\n{WITH_LEADER}crash S1\nrun 20ms\nrestart S3\nrun 3s",
+        leaderless_ms,
+        1000,
+        3000,
+    ),
 ]
 
 
@@ -320,5 +328,9 @@ VIOLATIONS = {
     "result_matched_by_index": "cluster 3 seed=2 disk=0ms no_op=off\ntimeout S1\nuntil leader\nrun 40ms\n"
     'partition S1 | S2 S3\nrequest a=1 to S1 from C1 wait\nrun 20ms\ntimeout S2\nuntil S2.role == "leader"\n'
     'request b=2 to S2 from C2 wait\nuntil committed("b=2")\nheal\nuntil logs_agree\nrun 60ms',
+    # S1 answers a heartbeat with the index of x=1, which S2 takes for a copy of y=2.
+    "follower_reports_own_end": "cluster 3 no_op=off\nwhiteboard on\nelect S1 with S2\nrequest x=1 to S1\n"
+    "elect S2 with S3\ncopy S2 -> S1 but hold response\nrequest y=2 to S2\n"
+    "release AppendEntriesResponse S1 -> S2\ncrash S2\nelect S1 with S3\nrequest z=3 to S1\ncopy S1 -> S3",
 }
 """Scenarios for the variants that violate a property and have no script."""

@@ -54,6 +54,7 @@ _IGNORING = (
     why.IGNORE_STALE_RESPONSE, why.IGNORE_LATE_VOTE, why.IGNORE_LATE_ANSWER, why.STAY_LEADER,
     extensions.IGNORE_VOTE_REQUEST, extensions.IGNORE_LATE_PRE_VOTE, extensions.IGNORE_REMOVED,
     extensions.IGNORE_TIMEOUT_NOW, extensions.NO_READ_INDEX, extensions.READ_FORGOTTEN,
+    extensions.IGNORE_PRE_VOTE_REQUEST,
 )  # fmt: skip
 
 

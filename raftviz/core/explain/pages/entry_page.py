@@ -27,6 +27,7 @@ UNTOLD = "The recording doesn't show what happened to the copies of {entry}."
 _RULES = frozenset((
     "leader_commit_index", "replicated_index", "match_index_after_success", "commit_index_from",
     "entries_match", "merge_entries", "keeps_committed", "kept_at_conflict", "log_with_new_leader",
+    "acknowledged_index",
 ))  # fmt: skip
 """The functions of ``Rules`` that affect entries. Bugs in other functions, such as those for votes, are not named."""
 

@@ -66,6 +66,7 @@ _RESULTS = (
     (_if("commit_index_from"), why.FOLLOWER_COMMITS),
     (_unless("accepts_term"), why.IGNORE_STALE_RESPONSE),
     (_unless("hears_from_leader"), extensions.IGNORE_VOTE_REQUEST),
+    (_unless("answers_pre_vote"), extensions.IGNORE_PRE_VOTE_REQUEST),
     (_by("retains_suffix"), why.INSTALL, why.INSTALL_AND_DELETE),
     (_unless("needs_snapshot"), why.SNAPSHOT_KNOWN),
     (_unless("may_change_members"), extensions.CHANGE_TOO_EARLY),

@@ -47,6 +47,7 @@ _CHECKED_IN_WORDS = (
     why.COUNT_VOTE,
     extensions.REFUSE_PRE_VOTE_LEADER,
     extensions.IGNORE_VOTE_REQUEST,
+    extensions.IGNORE_PRE_VOTE_REQUEST,
 )
 """The headlines of these reasons already have all values of their checks."""
 

@@ -176,6 +176,9 @@ class RulePhrases:
         text = "is still hearing from a leader" if hears else "knows of no working leader"
         return StepPhrase(text, not result)  # a vote needs the opposite of this rule
 
+    def answers_pre_vote(self, result: bool, current: int, proposed: int) -> StepPhrase | None:
+        return None if result else StepPhrase(f"term {_sign(proposed - 1, current)}", result)
+
     def binding_vote(self, result: int, server: Server, _: RequestVoteRequest) -> StepPhrase | None:
         if result == server.voted_for:
             return None
@@ -318,6 +321,14 @@ class RulePhrases:
         if request.last_new_index < theirs:
             text += f", but this request stops before #{request.last_new_index + 1}"
         return StepPhrase(text, result > commit_index)
+
+    def acknowledged_index(
+        self, result: int, request: AppendEntriesRequest, log: Log
+    ) -> StepPhrase | None:
+        if result == request.last_new_index:
+            return None
+        covered = f"this request covers {_up_to(request.last_new_index)}"
+        return StepPhrase(covered, effect=f"acknowledges {_up_to(result)}")
 
     # What a leader learns
 

@@ -210,6 +210,10 @@ class CallLines:
         else:
             yield TraceLine("follower-commits", check, sets={COMMIT: str(result)})
 
+    def acknowledged_index(self, result: int, request: AppendEntriesRequest, log: Log) -> Lines:
+        if phrase := self.phrases.acknowledged_index(result, request, log):
+            yield TraceLine("response-index", phrase.text, deed=phrase.effect)
+
     # Candidates
 
     def election_term(self, result: int, server: Server) -> Lines:

@@ -131,8 +131,8 @@ _ALWAYS = (
         "Report how far the logs match",
         "In raftviz, requests and responses are separate messages, so a leader can't tell which request a "
         "response answers. That's why a successful response includes `matchIndex`, the last index that the "
-        "request covered.",
-        (messages.AppendEntriesResponse,),
+        "request covered, even if the follower's log is longer.",
+        (rules.acknowledged_index, messages.AppendEntriesResponse),
         seen_in=lambda record: record.has(COUNT_COPY),
         section="§5.3",
         implied="A rejection always includes `conflictIndex`, the follower's guess where to retry. Without term "

@@ -55,8 +55,9 @@ ELECTIONS = Chapter(
             "Answer a pre-vote without changing anything",
             "A server says yes if it has no leader to protect and the pre-candidate's log is up-to-date. It "
             "doesn't change its own term or vote.",
-            (pre_vote.handle_pre_vote_request,),
-            implied="It says no if the proposed term is stale, or if it has voted for someone else in that term.",
+            (pre_vote.handle_pre_vote_request, rules.answers_pre_vote),
+            implied="It answers no matter what term it's in. It says no if the proposed term is stale, or if it has "
+            "voted for someone else in that term. A no includes its own term, so a stale pre-candidate finds out.",
             lesson="pre-vote-and-check-quorum",
             used_if=lambda options, _: options.pre_vote,
         ),

@@ -35,6 +35,7 @@ class Rewording:
 _LOG_RULE = by_own("log_is_up_to_date")
 _DESCRIBED_LOG = by_any("last_log")
 _WIN_RULE = by_own("quorum", "wins_at_once", "has_won")
+_MATCH_RULES = "match_index_after_success", "acknowledged_index"
 _DISK_RULES = "must_persist", "first_write", "recovered"
 _LEASE_RULES = "lease_is_valid", "hears_from_leader", "confirmed_round", "quorum", "has_won"
 _READ_RULE = by_any("read_index", "read_is_ready", "confirmed_round")
@@ -75,9 +76,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     ),
     why.HOLD_COMMIT: (
         Rewording(by_own("leader_commit_index"), "exception"),
-        Rewording(
-            by_any("replicated_index", "match_index_after_success", "entries_match"), "plain"
-        ),
+        Rewording(by_any("replicated_index", *_MATCH_RULES, "entries_match"), "plain"),
     ),
     why.FOLLOWER_COMMITS: (Rewording(doubts.commits_unlike_leader, "plain"),),
     # Logs
@@ -125,6 +124,7 @@ REWORDINGS: Mapping[Reason, tuple[Rewording, ...]] = {
     # Members and transfers
     extensions.ASK_SUCCESSOR: (
         Rewording(by_own("may_take_over", "match_index_after_success"), "fact"),
+        Rewording(by_any("acknowledged_index"), "fact"),
     ),
     extensions.LEARNER_CAUGHT_UP: (Rewording(by_own("has_caught_up"), "plain"),),
     extensions.CONTINUE_CHANGE: (Rewording(only_secret, "exception"),),

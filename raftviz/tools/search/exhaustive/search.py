@@ -40,6 +40,7 @@ _UNTESTED_RULES = {
     "refused votes": {"has_won"},
     "failing commands": {"applied_after_failure"},
     "client retries": {"execute"},
+    "PreVote": {"answers_pre_vote"},
     "CheckQuorum": {"hears_from_leader", "keeps_leading", "vote_after_lost_quorum"},
     "leadership transfers": {"may_take_over"},
     "membership changes": {

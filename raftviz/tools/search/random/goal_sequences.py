@@ -261,6 +261,7 @@ _RARELY_NEEDED: Mapping[str, ExtensionRun] = {
     "vote_after_lost_quorum": ExtensionRun(
         (_late_request_to_deposed_leader,), {"check_quorum": True, "no_op": False}
     ),
+    "answers_pre_vote": ExtensionRun((), {"pre_vote": True}, needs_timeouts=True),
     "answers_by_index": ExtensionRun((_replace_awaited_entry,), {"no_op": False}),
     "needs_snapshot": ExtensionRun((_late_snapshot,), {"chunk": 100_000}),
     "retains_suffix": ExtensionRun(

@@ -205,6 +205,17 @@ _ON_THE_WHITEBOARD = {
         release AppendEntriesResponse S3 -> S1
         request book Bob to S2
         copy S2 -> S1""",
+    "follower_reports_own_end": """3
+        elect S1 with S2
+        request book Ann to S1
+        elect S2 with S3
+        copy S2 -> S1 but hold response
+        request book Bob to S2
+        release AppendEntriesResponse S1 -> S2
+        crash S2
+        elect S1 with S3
+        request book Eve to S1
+        copy S1 -> S3""",
     "commit_index_decreases": """3 snapshot_every=1
         elect S1 with S2
         request book Ann to S1
@@ -377,6 +388,14 @@ _STUCK = {
 }
 
 _STUCK_WITH_THE_CLOCK = {
+    "pre_vote_needs_same_term": """3 pre_vote=on
+        crash S3
+        timeout S1
+        run 120ms
+        crash S1
+        run 20ms
+        restart S3
+        run 400ms""",
     "votes_one_by_one": """3
         crash S1
         timeout S2

@@ -5,7 +5,7 @@ from functools import partial
 
 import attrs
 
-from raftviz.core.reference.rulebook import CHAPTERS, FigureBox
+from raftviz.core.reference.rulebook import CHAPTERS, FigureBox, extensions
 from raftviz.core.reference.rulebook.alternatives import CHOICES, SUPPOSITIONS, what_if_question
 from raftviz.core.session.detour import Detour
 from raftviz.core.session.session import Session
@@ -31,6 +31,12 @@ ANOTHER_RULE, ALL_RULES = "Another rule", "All rules"
 _LABEL = "Rule"
 _OPENING = "Here's a different cluster, where the servers follow this rule."
 _RAFT_PROGRESSES = "With Raft's rule, the same cluster makes progress."
+
+_SHARED_TOPICS = {
+    **dict.fromkeys(("Followers", "Candidates"), "Followers and candidates"),
+    **{chapter.heading: "Extensions" for chapter in extensions.CHAPTERS},
+}
+"""The topics that several chapters of the rule book share, by the chapter's heading."""
 
 _LEAST_MOVES = 7
 """A longer story omits its first moves, as long as Raft's rules would play them in the same way."""
@@ -71,10 +77,11 @@ def rule_offers(show: SlideShow) -> list[WhatIfOffer]:
 
 
 def changes_by_topic() -> dict[str, list[str]]:
-    """Return all changes by their box of Figure 2. *Rules for Servers* has too many, so it's split by role."""
+    """Return all changes by their box of Figure 2. The last two boxes have too many, so they're split."""
     topics: dict[str, list[str]] = {}
     for chapter in CHAPTERS:
         title = chapter.heading if chapter.box is FigureBox.SERVERS else str(chapter.box)
+        title = _SHARED_TOPICS.get(chapter.heading, title)
         for rule in chapter.rules:
             for choice in CHOICES:
                 if choice.rule == rule.id:
