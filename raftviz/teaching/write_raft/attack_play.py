@@ -86,7 +86,7 @@ class AttackPlay:
         except Exception:  # noqa: BLE001 - an earlier wrong answer can cause any error
             return result
         if result == expected:
-            return result
+            return expected  # A copy of an unchanged log would count as a change, unlike in the replay.
         self.answers.append(RuleAnswer(rule, arguments, result, self.world.place[1]))
         return expected if len(self.answers) - 1 in self._mended else result
 

@@ -19,6 +19,7 @@ from raftviz.teaching.write_raft.rule_search import (
     result_of,
     search_with_rule,
 )
+from raftviz.teaching.write_raft.timed_attacks import timed_attacks
 from raftviz.teaching.write_raft.whiteboard_attacks import whiteboard_attacks
 from raftviz.tools.search.random.search import search_randomly
 from raftviz.tools.search.results import run_search
@@ -244,3 +245,16 @@ def test_the_storm_blames_the_function_that_does_harm() -> None:
     assert run is not None
     assert run.call is not None
     assert run.call.rule == "leader_commit_index"
+
+
+@pytest.mark.slow
+def test_a_copy_of_an_unchanged_log_is_no_change_for_the_other_functions() -> None:
+    seen = []
+
+    def must_persist(before, after) -> bool:
+        seen.append(before.log is after.log or before.log != after.log)
+        return True
+
+    functions = {"merge_entries": CODES["creates_a_new_log"].function, "must_persist": must_persist}
+    AttackPlay(AttackScript(timed_attacks("merge_entries")[0]), functions)
+    assert {*seen} == {True}
