@@ -370,6 +370,7 @@ class SlideShow(QObject):
         # In front of a class, no dialog asks about the actions with which a teacher answered a question.
         if (
             self._context.window.isFullScreen()
+            and filing.session.spoilers.is_slide
             and filing.is_modified
             and not filing.autosave.save_now()
         ):
