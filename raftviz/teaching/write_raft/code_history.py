@@ -46,7 +46,7 @@ class _Database(Protocol):
     def change(self, statements: list[_Statement]) -> None: ...
 
 
-class _Progress(Protocol):
+class _Students(Protocol):
     """The part of ``ProgressStore`` that this module needs. Lessons build on this package, not the reverse."""
 
     student: str
@@ -58,7 +58,7 @@ class _Progress(Protocol):
 class CodeHistory:
     """The files and versions of the current student. A reset of their progress leaves both alone."""
 
-    def __init__(self, progress: _Progress) -> None:
+    def __init__(self, progress: _Students) -> None:
         self._progress, self._file = progress, progress.file
 
     # Files
