@@ -20,7 +20,7 @@ class Reason(msgspec.Struct, frozen=True, gc=False):
     """A reason for events, such as “the server already voted for another candidate”.
 
     - ``id`` identifies the reason in recordings. It never changes.
-    - ``section`` is a section of the paper or of the dissertation.
+    - ``section`` is a section of the paper or of the dissertation, or ``RAFTVIZ_RULE``.
     - ``rule`` is the id of the rule in ``raftviz.core.reference.rulebook`` that the server followed.
     - ``notable`` is true for important events, such as an election. Playback slows down for them.
     - ``statement`` is a template for the rare reasons that the simulator must tell itself, because they leave an
@@ -35,6 +35,10 @@ class Reason(msgspec.Struct, frozen=True, gc=False):
 
     def __hash__(self) -> int:
         return hash(self.id)
+
+
+RAFTVIZ_RULE = "raftviz's own rule"
+"""What stands in place of a section if neither the paper nor the dissertation has the rule."""
 
 
 def cited_sections(section: str) -> tuple[str, ...]:
@@ -157,10 +161,10 @@ DELETE_BEFORE_CONFLICT = Reason("entries_before_conflict_deleted", "§5.3", "rep
 INSTALL = Reason("snapshot_installed", "§7", "install", notable=True)
 INSTALL_AND_DELETE = Reason("snapshot_deleted_entries", "§7", "install", notable=True)
 REJECT_STALE_LEADER = Reason("leader_term_stale", "§5.1", "refuse-old-leader")
-REJECT_SECOND_LEADER = Reason("second_leader", "§5.2", "one-leader")
+REJECT_SECOND_LEADER = Reason("second_leader", RAFTVIZ_RULE, "one-leader")
 REJECT_MISSING = Reason("prev_entry_missing", "§5.3", "entries-match")
 REJECT_MISMATCH = Reason("prev_entry_mismatch", "§5.3", "entries-match")
-REJECT_COMMITTED = Reason("committed_entry_conflict", "§5.4", "keep-committed")
+REJECT_COMMITTED = Reason("committed_entry_conflict", RAFTVIZ_RULE, "keep-committed")
 FOLLOW_LEADER = Reason("leader_recognized", "§5.2", "follow-leader", notable=True)
 LEADER_APPENDS = Reason("command_appended", "§5.3", "take-command")
 GATHER = Reason("command_batched", "dissertation §10.2.2", "batch")
@@ -169,7 +173,7 @@ FOLLOWER_COMMITS = Reason("leader_commit_received", "§5.3", "follower-commits")
 STEP_DOWN = Reason("higher_term", "§5.1", "step-down", notable=True)
 BACK_OFF = Reason("next_index_decremented", "§5.3", "back-off")
 COUNT_COPY = Reason("match_index_advanced", "§5.3", "count-copies")
-IGNORE_REJECTION = Reason("rejection_ignored", "§5.3", "late-response")
+IGNORE_REJECTION = Reason("rejection_ignored", RAFTVIZ_RULE, "late-response")
 NOTHING_NEW = Reason("nothing_learned", "§5.3", "count-copies")
 
 # Heartbeats, clients and disks
@@ -178,9 +182,9 @@ RESEND_VOTE_REQUESTS = Reason("vote_requests_resent", "§5.1, §5.2", "start-ele
 RESEND_ENTRIES = Reason("requests_resent", "§5.3", "heartbeat")
 SEND_HEARTBEAT = Reason("heartbeat_sent", "§5.2", "heartbeat")
 HEAR_HEARTBEAT = Reason("heartbeat_received", "§5.2", "hear-leader")
-IGNORE_STALE_RESPONSE = Reason("response_term_stale", "§5.1", "ignore-stale")
-IGNORE_LATE_VOTE = Reason("no_longer_candidate", "§5.2", "late-vote")
-IGNORE_LATE_ANSWER = Reason("no_longer_leader", "§5.1", "late-answer")
+IGNORE_STALE_RESPONSE = Reason("response_term_stale", "dissertation Appendix B.2", "ignore-stale")
+IGNORE_LATE_VOTE = Reason("no_longer_candidate", RAFTVIZ_RULE, "late-vote")
+IGNORE_LATE_ANSWER = Reason("no_longer_leader", RAFTVIZ_RULE, "late-answer")
 SEND_TO_LEADER = Reason("not_leader", "§8", "name-leader")
 ALREADY_DURABLE = Reason("write_completed", "dissertation §3.8", "persist-first")
 FIRED_TOO_LATE = Reason("leader_has_no_timeout", "§5.2", "heartbeat")
@@ -202,7 +206,7 @@ NOTHING_TO_COMPACT = Reason(
     statement="{me} didn't take a snapshot <because> it hadn't applied any new entries.",
 )
 STORE_CHUNK = Reason("chunk_stored", "§7", "store-chunk")
-OLDER_CHUNK = Reason("chunk_outdated", "§7", "later-snapshot")
+OLDER_CHUNK = Reason("chunk_outdated", RAFTVIZ_RULE, "later-snapshot")
 NEXT_CHUNK = Reason("chunk_sent", "§7", "send-chunks")
 CHUNK_MISSING = Reason("chunk_missing", "§7", "repeat-chunk")
 SNAPSHOT_KNOWN = Reason("snapshot_not_needed", "§7", "snapshot-known")

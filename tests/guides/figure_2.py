@@ -15,12 +15,12 @@ INTRODUCTION = """\
 [//]: # (Generated from raftviz/core/reference/rulebook by: python -m tests.guides.tables)
 
 Figure 2 of the [Raft paper](https://raft.github.io/raft.pdf) sums up the algorithm on one page. Here it is in our \
-own words, with the paper's four boxes, names, and step numbers, so you can print it and keep it next to your code. \
+own words, with the paper's four boxes, names, and step numbers, ready to print. \
 *You* means the server, and the § numbers refer to the extended paper.
 
 *Implied* marks what your code needs even though the figure doesn't say it. The last part, *Beyond Figure 2*, \
 describes what else raftviz's servers do. Its optimizations and extensions are optional, but every Raft has to settle \
-*What the figure leaves open*. raftviz's code spells the names the Python way, numbers servers from 1, and uses 0 for an empty `votedFor`."""
+*What the figure leaves open*. raftviz's code numbers servers from 1 and uses 0 for an empty `votedFor`."""
 
 ONLY_NAMED = (COMPACTION, *EXTENSIONS)
 """The chapters whose rules would make the guide too long."""

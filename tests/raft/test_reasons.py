@@ -10,7 +10,7 @@ from raftviz.raft import reasons as why
 from raftviz.raft.addresses import name, names
 from raftviz.raft.cluster import Cluster
 from raftviz.raft.phrases import members_words
-from raftviz.raft.reasons import Explanation, Reason
+from raftviz.raft.reasons import RAFTVIZ_RULE, Explanation, Reason
 from raftviz.raft.server import Server
 from raftviz.raft.state_machine import command_words
 from raftviz.raft.transition import Transition
@@ -37,8 +37,8 @@ from tests.random_runs import runs
 def test_a_reason_has_an_id_a_section_and_a_complete_sentence(key: str) -> None:
     reason = REASONS[key]
     assert re.fullmatch("[a-z]+(_[a-z]+)*", reason.id)
-    section = r"(dissertation )?§\d+(\.\d+)*"
-    assert re.fullmatch(f"{section}(, {section})*", reason.section)
+    section = r"(dissertation )?§\d+(\.\d+)*|dissertation Appendix B\.2"
+    assert re.fullmatch(f"({section})(, ({section}))*|{RAFTVIZ_RULE}", reason.section)
     for sentence in filter(None, (words_for(reason).sentence, words_for(reason).exception)):
         assert sentence.endswith(".")
         assert "  " not in sentence

@@ -139,18 +139,18 @@ LINEARIZABILITY = Property(
 )
 NO_PANIC = Property(
     "No Panic",
-    "Figure 2",
+    "raftviz",
     "The algorithm never reaches an impossible state that forces a server to stop.",
 )
 TIMELY_REPLICATION = Property(
     "Timely Replication",
-    "§5.3, §7",
+    "raftviz",
     "After a leader commits an entry, its followers soon find out, unless a fault prevents it. Slow disks and "
     "clocks can only delay this.",
 )
 BOUNDED_MESSAGES = Property(
     "Bounded Messages",
-    "§5.5",
+    "raftviz",
     "If the network duplicates a follower's response, the leader still only sends its next request once.",
 )
 ONE_CHANGE_AT_A_TIME = Property(

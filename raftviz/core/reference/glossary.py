@@ -54,7 +54,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
     ),
     GlossaryEntry(
         "batch",
-        "A group of commands that the [leader] collects and sends together, so it needs fewer messages.",
+        "Several [entries] that the [leader] sends in one request, so it needs fewer messages. Figure 2 allows "
+        "this. A leader can also wait briefly, so that more commands share a request.",
         "§10.2.2 of the dissertation",
     ),
     GlossaryEntry(
@@ -124,7 +125,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "committed log",
         "All the [entries] any [leader] has [committed], in order. raftviz names them in the band above "
         "the cards. The servers can't see the band. Each one only knows its own [commit index].",
-        "§5.3",
+        "raftviz",
     ),
     GlossaryEntry(
         "confidence interval",
@@ -382,7 +383,8 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "primary-backup",
         "Replication where a primary server copies its data to backups. After a failure, an operator or "
         "another service picks the next primary, and a bad choice can lose acknowledged commands. In [Raft], "
-        "a [majority] elects the [leader], and every leader has all the entries [committed] in earlier terms.",
+        "a [majority] elects the [leader], and every leader has all the entries [committed] in earlier terms. "
+        "The paper doesn't make this comparison.",
         "§5.2, §5.4",
     ),
     GlossaryEntry(
@@ -452,7 +454,7 @@ GLOSSARY: tuple[GlossaryEntry, ...] = (
         "session",
         "What the servers remember about a [client] so they can detect duplicates. That way, a command that's "
         "sent twice is only executed once.",
-        "§8",
+        "§6.3 of the dissertation",
         search_words=("exactly once", "duplicate", "serial number", "idempotent"),
     ),
     GlossaryEntry(

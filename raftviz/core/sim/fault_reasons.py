@@ -3,7 +3,7 @@
 As in ``raftviz.raft.reasons``, the most important reasons come first.
 """
 
-from raftviz.raft.reasons import Reason
+from raftviz.raft.reasons import RAFTVIZ_RULE, Reason
 
 # fmt: off
 
@@ -45,7 +45,7 @@ FREED = Reason("disk_space_freed", "Figure 2", "persist-first")
 FAIL_WRITE = Reason("next_write_fails", "Figure 2", "persist-first")
 WRITE_FAILED = Reason("write_failed", "Figure 2", "persist-first")
 PART_WRITTEN = Reason("part_written", "Figure 2", "persist-first")
-FAIL_APPLY = Reason("next_command_fails", "§5.3", "retry-apply")
+FAIL_APPLY = Reason("next_command_fails", RAFTVIZ_RULE, "retry-apply")
 
 # Messages, the network and options
 

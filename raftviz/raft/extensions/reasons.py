@@ -3,7 +3,7 @@
 As in ``raftviz.raft.reasons``, the most important reasons come first.
 """
 
-from raftviz.raft.reasons import Reason
+from raftviz.raft.reasons import RAFTVIZ_RULE, Reason
 
 # fmt: off
 
@@ -40,14 +40,14 @@ NO_VOTER_LEFT = Reason(
     "no_voter_left", "dissertation §4.2.1", "permanent-learners",
     statement="{me} can't make these <servers> learners <because> that would leave no voters.",
 )
-CONTINUE_CHANGE = Reason("change_continued", "§6", "catch-up")
+CONTINUE_CHANGE = Reason("change_continued", RAFTVIZ_RULE, "catch-up")
 LEARNER_CAUGHT_UP = Reason("learner_caught_up", "dissertation §4.2.1", "catch-up")
 NEXT_ROUND = Reason("learner_next_round", "dissertation §4.2.1", "catch-up")
-IGNORE_REMOVED = Reason("response_of_removed_server", "§6", "leave-cluster")
+IGNORE_REMOVED = Reason("response_of_removed_server", RAFTVIZ_RULE, "leave-cluster")
 
 # Disks
 
-RESEND_LOST_ENTRIES = Reason("lost_entries_resent", "§5.3, dissertation §3.8", "stable-storage", notable=True)
+RESEND_LOST_ENTRIES = Reason("lost_entries_resent", RAFTVIZ_RULE, "resend-lost", notable=True)
 
 # PreVote and CheckQuorum
 
@@ -61,11 +61,11 @@ REFUSE_PRE_VOTE_LOG = Reason("pre_vote_refused_log", "dissertation §9.6", "answ
 REFUSE_PRE_VOTE_GOOD_LOG = Reason("pre_vote_refused_good_log", "dissertation §9.6", "answer-pre-votes")
 COUNT_PRE_VOTE = Reason("pre_vote_counted", "dissertation §9.6", "ask-pre-votes")
 NOTE_PRE_REFUSAL = Reason("pre_vote_not_received", "dissertation §9.6", "ask-pre-votes")
-IGNORE_LATE_PRE_VOTE = Reason("pre_vote_late", "dissertation §9.6", "ask-pre-votes")
+IGNORE_LATE_PRE_VOTE = Reason("pre_vote_late", RAFTVIZ_RULE, "ask-pre-votes")
 IGNORE_PRE_VOTE_REQUEST = Reason("pre_vote_request_ignored", "dissertation §9.6", "answer-pre-votes")
 IGNORE_VOTE_REQUEST = Reason("vote_request_ignored", "§6, dissertation §4.2.3", "protect-leader")
 HAS_NO_VOTE = Reason("not_a_voter", "dissertation §4.2", "leave-cluster")
-DOES_NOT_CAMPAIGN = Reason("campaign_off", "§5.2", "start-election")
+DOES_NOT_CAMPAIGN = Reason("campaign_off", RAFTVIZ_RULE, "start-election")
 
 # Leadership transfers
 

@@ -3,13 +3,14 @@
 from msgspec.structs import replace
 
 from raftviz.raft.log import Command
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.state_machine import Replica
 from raftviz.raft.variants.variant import replaces
 
 
 @replaces(
     "applied_after_failure",
-    "§5.3",
+    RAFTVIZ_RULE,
     "A failed command counts as applied",
     "applied_in_order",
 )
@@ -28,7 +29,7 @@ def apply_error_skips(last_applied: int, index: int) -> int:  # noqa: ARG001 - s
 
 @replaces(
     "may_answer",
-    "§8",
+    "§5.3",
     "The leader responds to the client before committing the command",
     "correct_responses",
     lesson="replicating-a-command",
@@ -88,7 +89,7 @@ def session_per_client(index: int, client: int) -> int:  # noqa: ARG001 - same s
 
 @replaces(
     "answers_by_index",
-    "§8",
+    "§5.3, §8",
     "A client gets the result of another command at the same index",
     "correct_responses",
 )

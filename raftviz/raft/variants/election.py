@@ -86,7 +86,7 @@ def half_of_votes_wins(voters: Collection[int], configuration: Configuration) ->
 
 @replaces(
     "accepts_term",
-    "§5.1",
+    "§5.2",
     "Servers accept responses from an earlier term",
     "election_safety",
     lesson="terms-and-heartbeats",

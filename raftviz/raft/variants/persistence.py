@@ -53,7 +53,7 @@ def log_not_persisted(before: Server, after: Server) -> bool:
 
 @replaces(
     "recovered",
-    "Figure 2, §5.2, §5.4",
+    "dissertation §3.8",
     "A server with a corrupted disk starts with an empty state",
     "leader_completeness",
     lesson="what-must-be-on-disk",

@@ -3,6 +3,7 @@
 from raftviz.raft.log import Command, Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration, quorum_index
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.server import Leader, Server
 from raftviz.raft.variants.variant import PROGRESS, Liveness, replaces
 
@@ -256,7 +257,7 @@ def no_no_op(wanted: bool) -> bool:  # noqa: ARG001, FBT001 - same signature as 
 
 @replaces(
     "next_index_after_rejection",
-    "§5.3",
+    RAFTVIZ_RULE,
     "A duplicate rejection decreases the next index again",
     "no_panic",
     safety=False,
@@ -285,7 +286,7 @@ def rejection_counted_twice(next_index: int, match_index: int, retry_index: int)
 
 @replaces(
     "acknowledged_index",
-    "§5.3",
+    "dissertation Appendix B.2",
     "A follower acknowledges its whole log, not just the request",
     "state_machine_safety",
 )

@@ -59,7 +59,7 @@ class Variant:
     """A version of the algorithm with a bug in one rule.
 
     - ``rule`` is the name of the rule in ``Rules``. The function ``replacement`` replaces it.
-    - ``section`` is the section of the paper that contains the rule.
+    - ``section`` is where the paper or the dissertation says what the bug breaks, or ``RAFTVIZ_RULE``.
     - ``violates`` is the name of the property that the bug violates, or ``PROGRESS``.
     - ``safety`` is true if the bug violates a safety property of the paper.
     - ``slowdown`` says what becomes worse if the bug slows the cluster down, such as “how long the

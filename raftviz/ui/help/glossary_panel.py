@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLineEdit
 
 from raftviz.core.reference.glossary import GlossaryEntry, entry_of, plain_meaning, search
 from raftviz.core.reference.panel_titles import panel_title
-from raftviz.core.reference.rule_links import linked_rule
+from raftviz.core.reference.rule_links import linked_rule, rule_at
 from raftviz.core.session.session import Session
 from raftviz.ui.base.qt.announcements import announce
 from raftviz.ui.base.theme.theme import LIGHT, Theme
@@ -94,10 +94,11 @@ class GlossaryView(View):
             if is_rule
             else "See the bug that breaks this rule"
         )
-        theme = self._theme
+        theme, rule = self._theme, rule_at(link)
+        assert rule is not None
         return (
-            f'<p style="color: {theme.muted}"><b>The rule in Raft</b></p>'
-            f'<p style="color: {theme.text}; font-size: large">{escape(linked_rule(link))}</p>'
+            f'<p style="color: {theme.muted}"><b>{escape(rule.label)}</b></p>'
+            f'<p style="color: {theme.text}; font-size: large">{escape(rule.plain)}</p>'
             f'<p><a href="{escape(link)}" style="color: {theme.accent}; text-decoration: none">{more}</a></p>'
         )
 

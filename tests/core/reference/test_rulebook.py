@@ -42,7 +42,10 @@ class TestContents:
         assert isinstance(rule, type(RULES["commit"]))
         assert rule.text.endswith((".", "?"))
         assert "  " not in rule.text
-        assert all(s.startswith(("§", "Figure", "diss")) for s in rule.section.split(", "))
+        assert all(
+            s.startswith(("§", "Figure", "diss", because.RAFTVIZ_RULE))
+            for s in rule.section.split(", ")
+        )
         assert rule.reasons or rule.seen_in
 
     @pytest.mark.parametrize("rule", RULES.values(), ids=RULES)

@@ -1,11 +1,13 @@
 """Tests of the table of variants. Each variant replaces a rule and has an explanation."""
 
 import inspect
+import re
 from itertools import combinations
 
 import attrs
 import pytest
 
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.variants import PROGRESS, VARIANTS, Variant, variant_rules
 from tests.raft.variants.message_scripts import ROWS
@@ -73,7 +75,7 @@ def test_the_code_of_a_variant_has_at_most_20_lines(variant: Variant) -> None:
 def test_a_variant_has_a_title_a_section_and_a_violated_property(variant: Variant) -> None:
     assert variant.title[0].isupper()
     assert not variant.title.endswith(".")
-    assert "§" in variant.section
+    assert re.search(f"§|Appendix|{RAFTVIZ_RULE}", variant.section)
     assert variant.violates.isidentifier()
 
 

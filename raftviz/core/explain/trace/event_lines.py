@@ -80,11 +80,11 @@ _SET_BY: dict[str, tuple[str, ...]] = {
     "commitIndex": ("install", "commit", "follower-commits", "commit-index"),
     "lastApplied": ("install", "apply"),
     values.NEXT: (
-        "next-index", "stable-storage", "append-configuration", "catch-up", "back-off",
+        "next-index", "resend-lost", "append-configuration", "catch-up", "back-off",
         "count-copies", "next-index",
     ),
     values.MATCH: (
-        "match-index", "stable-storage", "append-configuration", "count-copies", "match-index",
+        "match-index", "resend-lost", "append-configuration", "count-copies", "match-index",
     ),
 }  # fmt: skip
 """The rules that set each variable. The first one that has run gets its new value, or else the last one."""

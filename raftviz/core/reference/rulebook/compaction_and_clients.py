@@ -70,9 +70,10 @@ COMPACTION = Chapter(
         Rule(
             "repeat-chunk",
             "Resend a lost part",
-            "If one part of the snapshot is lost, the leader resends that part with the next round of heartbeats.",
+            "If one part of the snapshot is lost, the leader resends it.",
             (next_transfer, handle_install_snapshot_response),
             section="§5.5, §7",
+            implied="It does this with the next round of heartbeats.",
         ),
         Rule(
             "store-chunk",
@@ -87,7 +88,6 @@ COMPACTION = Chapter(
             "If a follower is already receiving a newer snapshot, it "
             "ignores parts of an older one.",
             (received_parts, handle_install_snapshot),
-            section="Figure 13",
         ),
         Rule(
             "install",
@@ -135,17 +135,16 @@ CLIENTS = Chapter(
         Rule(
             "follow-hint",
             "Clients follow a redirect",
-            "When a request is rejected, the client retries with the leader named in the response. If no "
-            "leader is named, or the client has already tried that one, it waits and then tries the next "
-            "server.",
+            "When a request is rejected, the client retries with the leader named in the response.",
             (client.receive_response, client.follow_hint),
+            implied="If no leader is named, or it has already tried that one, it waits and tries the next server.",
         ),
         Rule(
             "ask-again",
             "Clients retry",
-            "If a client doesn't get a response in time, it retries the command with the same serial number. "
-            "It tries each server in turn.",
+            "If a client doesn't get a response in time, it retries the command with the same serial number.",
             (client.time_out,),
+            implied="raftviz's clients try each server in turn.",
             lesson="clients",
         ),
         Rule(
@@ -164,8 +163,9 @@ CLIENTS = Chapter(
         Rule(
             "be-answered",
             "Clients take the first response",
-            "The client accepts the first response to a request and ignores any later ones.",
+            "A request is complete once the client has its result.",
             (client.receive_response,),
+            implied="Ignore any later responses.",
         ),
     ),
 )

@@ -13,10 +13,10 @@ from raftviz.raft.disk_writes import note_durable
 from raftviz.raft.election import count_vote
 from raftviz.raft.follower import handle_append_entries
 from raftviz.raft.leader import become_leader
-from raftviz.raft.reasons import BACK_OFF, COUNT_COPY, LEADER_APPENDS, WIN_ELECTION
+from raftviz.raft.reasons import BACK_OFF, COUNT_COPY, LEADER_APPENDS, RAFTVIZ_RULE, WIN_ELECTION
 from raftviz.raft.replication_requests import next_requests
 from raftviz.raft.replication_responses import forget_match_index, handle_append_entries_response
-from raftviz.raft.server import Leader, Server
+from raftviz.raft.server import Leader, Persistent, Server
 from raftviz.raft.transition import split_new_entries
 
 PAPER_OPTIONS: Mapping[str, bool | int | str] = {
@@ -71,33 +71,32 @@ _OPTIONAL = (
         "no-op",
         "Start your term with a no-op",
         "A new leader appends an entry without a command, so its first AppendEntries isn't empty. Committing "
-        "the no-op also commits the entries from earlier terms. Tests that expect particular indexes, such as "
-        "those of MIT's 6.5840, fail with it.",
+        "the no-op also commits the entries from earlier terms.",
         (rules.begins_with_no_op, become_leader),
         seen_in=lambda record: record.has(WIN_ELECTION) and _appends(record),
         section="§8",
         lesson="what-is-committed",
         used_if=lambda options, _: options.no_op,
-        implied="Set `nextIndex` before you append it. Applying it does nothing.",
+        implied="Set `nextIndex` before you append it. Applying it does nothing. Tests that expect particular "
+        "indexes, such as those of MIT's 6.5840, fail with it.",
     ),
     Rule(
         "skip-term",
         "Go back a whole term at once",
         "A follower's rejection includes its term at `prevLogIndex` (`conflictTerm`) and the index where that "
-        "term starts in its log (`conflictIndex`). If its log is too short, `conflictIndex` is its last index "
-        "+ 1. The leader retries just after its own last entry from `conflictTerm`, or at `conflictIndex` if it "
-        "doesn't have one.",
+        "term starts in its log (`conflictIndex`), so the leader can skip that term.",
         (rules.skips_terms, rules.back_off, rules.conflict_at),
         seen_in=lambda record: record.has(BACK_OFF),
         section="§5.3",
         lesson="repairing-a-follower",
         used_if=lambda options, _: options.skip_terms,
-        implied="If the log is too short, `conflictTerm` is empty.",
+        implied="A log that's too short reports its last index + 1, and no term. The leader retries just after its "
+        "own last entry from `conflictTerm`, or else at `conflictIndex`.",
     ),
     Rule(
         "batch",
-        "Send commands in batches",
-        "A leader sends several commands in one request. It can also wait a short time to collect them.",
+        "Wait for more commands",
+        "A leader delays a request briefly, so that more commands can share it.",
         (accept_command, send_batch),
         lesson="batching-and-pipelining",
         used_if=lambda options, _: options.batch > 1,
@@ -129,24 +128,23 @@ _ALWAYS = (
     Rule(
         "response-index",
         "Report how far the logs match",
-        "In raftviz, requests and responses are separate messages, so a leader can't tell which request a "
-        "response answers. That's why a successful response includes `matchIndex`, the last index that the "
-        "request covered, even if the follower's log is longer.",
+        "A leader can't tell which request a response answers. So a successful response includes `matchIndex`, "
+        "the last index that the request covered, even if the follower's log is longer.",
         (rules.acknowledged_index, messages.AppendEntriesResponse),
         seen_in=lambda record: record.has(COUNT_COPY),
-        section="§5.3",
+        section="dissertation Appendix B.2",
         implied="A rejection always includes `conflictIndex`, the follower's guess where to retry. Without term "
         "skipping, the leader only uses it to recognize late rejections.",
     ),
     Rule(
         "ignore-stale",
         "Ignore responses from earlier terms",
-        "If a response has `term` < `currentTerm`, drop it. Do the same if it answers a request you sent in an "
-        "earlier term.",
+        "If a response has `term` < `currentTerm`, drop it.",
         (rules.accepts_term, rules.term_after_stale_response, handle_server_message),
         lesson="terms-and-heartbeats",
-        implied="A request from an earlier term can also get a rejection with your current term. Such a rejection has "
-        "no `conflictIndex`, so it doesn't make you back up.",
+        section="dissertation Appendix B.2",
+        implied="Do the same if it answers a request from an earlier term. Such a rejection can have your current "
+        "term, but no `conflictIndex`, so don't back up.",
     ),
     Rule(
         "late-vote",
@@ -166,7 +164,6 @@ _ALWAYS = (
         "A leader ignores a rejection if it has already backed up that far, or if the follower has since "
         "acknowledged those entries.",
         (rules.next_index_after_rejection,),
-        section="§5.3",
         implied="It can tell from `conflictIndex`: the index it would retry at isn't below `nextIndex`, or "
         "`conflictIndex` ≤ `matchIndex` and the terms agree.",
     ),
@@ -174,10 +171,10 @@ _ALWAYS = (
         "one-request",
         "Wait for a response before you send more",
         "A leader has one request with entries in flight to each follower, unless it uses pipelining. It resends "
-        "that request after two heartbeats without a response. By default, a request has at most 512 entries.",
+        "that request after two heartbeats without a response.",
         (next_requests,),
         seen_in=_holds_back,
-        section="§5.5",
+        section=RAFTVIZ_RULE,
         implied="The wait ends when a response covers those entries or makes you back up.",
     ),
     Rule(
@@ -213,12 +210,18 @@ _ALWAYS = (
     Rule(
         "stable-storage",
         "Trust your disk",
-        "Raft assumes a disk keeps everything written to it. If a disk is wiped or restored from a backup, the "
-        "leader resends the lost entries. But until then, the server can vote twice or help elect a leader "
-        "that's missing committed entries.",
-        (forget_match_index,),
+        "A server that loses any saved state can't safely rejoin under its old identity. Add it as a new member "
+        "instead.",
+        (Persistent, rules.recovered),
         section="dissertation §3.8",
         lesson="what-must-be-on-disk",
+    ),
+    Rule(
+        "resend-lost",
+        "Resend lost entries",
+        "If a server rejoins after losing data, the leader resends its entries. That isn't safe: it can vote twice or "
+        "help elect a leader that's missing committed entries.",
+        (forget_match_index,),
     ),
 )
 

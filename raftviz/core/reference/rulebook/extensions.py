@@ -70,7 +70,7 @@ ELECTIONS = Chapter(
             "requests and the terms in them. A leader that isn't hearing from a majority only ignores removed "
             "servers whose logs are no newer than its own. No server ignores a candidate that has an entry "
             "from a later term.",
-            section="§6, dissertation §4.2.3",
+            section="§6, dissertation §4.2.3, dissertation §9.6",
             lesson="pre-vote-and-check-quorum",
             used_if=_protects_leader,
         ),
@@ -161,17 +161,18 @@ MEMBERS = Chapter(
             "catch-up",
             "Let a new server catch up first",
             "A new server starts as a learner, which receives the log but can't vote. Once it has almost "
-            "caught up, the leader changes the membership to make it a voter. If a new leader takes over "
-            "before then, that leader continues the change.",
+            "caught up, the leader changes the membership to make it a voter.",
             (rules.has_caught_up, membership.next_round, membership.continue_change),
+            implied="In raftviz, a new leader that takes over before then continues the change.",
             lesson="changing-members",
         ),
         Rule(
             "permanent-learners",
             "Let a server stay a learner",
             "A server can stay a learner. It receives the log, but it doesn't start elections or count toward "
-            "a majority. A voter becomes a learner once the change that removes its vote is committed.",
+            "a majority.",
             (membership.change_learners,),
+            implied="A voter becomes a learner once the change that removes its vote is committed.",
             section="dissertation §4.2.1",
         ),
         Rule(

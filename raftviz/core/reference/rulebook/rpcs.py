@@ -18,7 +18,7 @@ _APPEND_FIELDS = (
             "`leaderId`": "the leader's ID, so a follower can redirect clients",
             "`prevLogIndex`": "the index just before the new entries",
             "`prevLogTerm`": "the term of the leader's entry at `prevLogIndex`",
-            "`entries[]`": "the entries to store, or none in a heartbeat",
+            "`entries[]`": "one or more entries to store, or none in a heartbeat",
             "`leaderCommit`": "the leader's `commitIndex`",
         },
         lesson="repairing-a-follower",

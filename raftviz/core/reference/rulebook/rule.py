@@ -12,7 +12,7 @@ from raftviz.core.sim.history import Record
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.secrecy.rules import Secrecy
 from raftviz.raft.cluster import Options
-from raftviz.raft.reasons import Reason
+from raftviz.raft.reasons import RAFTVIZ_RULE, Reason
 from raftviz.raft.server import Server
 
 UsedIf = Callable[[Options, Collection[Server]], bool]
@@ -37,6 +37,11 @@ class FigureBox(StrEnum):
         return titles.get(self, self.value)
 
 
+def rule_label(section: str) -> str:
+    """Return the words that introduce a rule from this section. They say whether it's Raft's or raftviz's."""
+    return RAFTVIZ_RULE if section == RAFTVIZ_RULE else f"Raft's rule ({section})"
+
+
 @attrs.frozen(eq=False)
 class Rule:
     """One line of the figure. ``title`` says it in plain words, and ``detail`` precisely enough to implement it.
@@ -52,11 +57,14 @@ class Rule:
     code: tuple[Callable[..., Any], ...]
     seen_in: Callable[[Record], bool] | None = None
     section: str = attrs.field()
-    """A section of the paper, unless it names another source. The default is that of the first reason."""
+    """Where the paper, or a named source, says what the title and the detail say. If none does, it's ``RAFTVIZ_RULE``.
+
+    The default is the section of the first reason.
+    """
     number: str = ""
     """The step's number in the figure, if it has one."""
     implied: str = ""
-    """What an implementation needs, although the figure doesn't say it."""
+    """What an implementation needs, although the figure or the cited section doesn't say it."""
     is_added: bool = False
     """Whether the figure has no such line, although the rule follows from its other lines."""
     fields: Mapping[str, str] = attrs.field(factory=dict)
@@ -78,6 +86,16 @@ class Rule:
         return self.reasons[0].section
 
     @property
+    def mark(self) -> str:
+        """What stands beside a rule that a reader won't find in the paper as it is, or an empty text."""
+        return RAFTVIZ_RULE if self.section == RAFTVIZ_RULE else ADDED_MARK if self.is_added else ""
+
+    @property
+    def label(self) -> str:
+        """The words that introduce a quotation of the rule, such as “Raft's rule (§5.2)”."""
+        return rule_label(self.section)
+
+    @property
     def plain(self) -> str:
         """The rule for a student who may not know the paper's identifiers. It omits a detail that uses them."""
         return f"{self.title}." if "`" in self.detail or not self.detail else self.statement
@@ -87,10 +105,10 @@ class Rule:
         """The rule as a lesson's ``{rules}`` shows it."""
         return self if self.teaches_implied else attrs.evolve(self, implied="")
 
-    def paragraphs(self, implied_mark: str = "Implied: ") -> list[str]:
+    def paragraphs(self) -> list[str]:
         """The texts below the title, with backticks: the detail, each field, and what's implied."""
         fields = (f"{name} is {meaning}." for name, meaning in self.fields.items())
-        return [*filter(None, (self.detail, *fields, self.implied and implied_mark + self.implied))]
+        return [*filter(None, (self.detail, *fields, self.implied and f"Implied: {self.implied}"))]
 
     @property
     def statement(self) -> str:
@@ -105,7 +123,7 @@ class Rule:
     @property
     def body(self) -> str:
         """The plain sentences that follow the title."""
-        return " ".join(self.paragraphs(implied_mark="")).replace("`", "")
+        return " ".join(self.paragraphs()).replace("`", "")
 
     def text_for(self, secrecy: Secrecy) -> str:
         """Return the whole rule, or only its title while a lesson hasn't introduced some of Raft's ideas."""

@@ -96,6 +96,7 @@ _CANDIDATES = (
             rules.timer_for_election,
             rules.last_log,
         ),
+        section="§5.2",
         lesson="a-leader-falls",
     ),
     Rule(
@@ -184,7 +185,7 @@ _LEADERS = (
         "send-entries",
         "Send each follower what it's missing",
         "If your last log index ≥ a follower's `nextIndex`, send it an AppendEntries with the entries from "
-        "`nextIndex` on.",
+        "`nextIndex` on. One request can carry several.",
         (append_entries_request, rules.prev_log_term, next_requests, rules.last_to_send),
         seen_in=lambda record: any(
             messages.entries_of(flight.message) for flight in record.flights

@@ -74,7 +74,7 @@ _PERSISTENT = (
         "Every server starts as a follower. After a crash, read `currentTerm`, `votedFor`, and `log[]` from "
         "disk, and give everything else its initial value.",
         (server_after_restart, rules.recovered),
-        section="§5.5, Figure 2",
+        section="§5.2, Figure 2, dissertation §3.8",
         implied="As you learn which entries are committed, apply them again. If the disk is corrupted, don't start. "
         "Start your election timer whenever you start.",
         lesson="what-must-be-on-disk",

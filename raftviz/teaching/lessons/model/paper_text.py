@@ -42,7 +42,8 @@ def rules_on_paper(step: LessonStep) -> tuple[Prose, ...]:
 def rule_item(rule: Rule) -> str:
     """Return a line of Figure 2 as an item of a Markdown list."""
     title = f"Step {rule.number}: {rule.title}" if rule.number else rule.title
-    return " ".join((f"- **{title}.**", *rule.paragraphs()))
+    head = f"- **{title}** ({rule.mark})." if rule.mark else f"- **{title}.**"
+    return " ".join((head, *rule.paragraphs()))
 
 
 def slide_question(question: Question) -> str:

@@ -7,7 +7,6 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
 from raftviz.core.reference.rulebook import CHAPTER_OF, RULES, FigureBox, Rule
-from raftviz.core.reference.rulebook.rule import ADDED_MARK
 from raftviz.teaching.lessons.model.paper_text import rules_heading
 from raftviz.ui.base.qt.qt_guard import guarded
 from raftviz.ui.base.theme.fonts import word_scale
@@ -26,7 +25,7 @@ class _BriefLine(LineButton):
 
     def _html(self) -> str:
         rule = self._rule
-        mark = f' <span class="muted">({ADDED_MARK})</span>' if rule.is_added else ""
+        mark = f' <span class="muted">({rule.mark})</span>' if rule.mark else ""
         title = f'<p class="first" style="margin-right: 16px"><b>{with_identifiers(rule.title)}</b>{mark}</p>'
         return title + "".join(f"<p>{with_identifiers(text)}</p>" for text in rule.paragraphs())
 

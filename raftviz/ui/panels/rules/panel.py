@@ -348,7 +348,7 @@ class RulesView(View):
 
     def _show_words(self, rule: Rule | None) -> None:
         if rule is not None:
-            self.card.show_text("The rule in Raft", "", rule.section)
+            self.card.show_text(rule.label, "", "")
         elif self._hidden:
             titles = " ".join(f"{title_of(change)}." for change in self.changes)
             self.card.show_text(NO_VERDICT, self._hidden, titles)

@@ -13,7 +13,7 @@ from raftviz.system.word_lists import listed
 TURNED_OFF = {
     "no_op": "the no-op",
     "skip_terms": "term skipping",
-    "batch": "batching",
+    "batch": "waiting for batches",
     "pipeline": "pipelining",
     "parallel_write": "parallel writes",
     "pre_vote": "PreVote",

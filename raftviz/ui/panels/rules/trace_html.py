@@ -11,6 +11,7 @@ from raftviz.core.reference.rulebook import RULES, FigureBox, place_in_figure
 from raftviz.core.reference.rulebook.differences import EXTRA_MARK
 from raftviz.core.sim.history import Moment
 from raftviz.raft.addresses import Naming
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.system.plurals import counted
 from raftviz.ui.base.theme.theme import Theme
 from raftviz.ui.panels.rules.rich_buttons import with_identifiers
@@ -86,6 +87,7 @@ def lines_html(
         box, _, step = place_in_figure(rule).partition(", ") if rule else ("", "", "")
         place = [_BOX_LINES.get(box, box) if box != above or decides else "", step]
         place += ["<i>implied</i>"] if rule and rule.is_added else []
+        place += [f"<i>{RAFTVIZ_RULE}</i>"] if rule and rule.section == RAFTVIZ_RULE else []
         if decides:
             place.append(f'<a name="{DECIDED}"></a><b class="set">▶ {DECIDED}</b>')
         tint, above = ' class="decided"' if decides else "", "" if rule and rule.is_added else box

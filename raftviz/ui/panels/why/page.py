@@ -376,6 +376,6 @@ class WhyPage(IndexedView[CausalityIndex]):
 
     def _show_rule(self, rule_id: str, secrecy: Secrecy) -> None:
         if rule := RULES.get(rule_id):
-            link = f'<a href="{rule.id}">{escape(rule.section)}: rule and code</a>'
-            self.rule.show_html(f"Rule: {escape(rule.text_for(secrecy))} {link}")
+            link = f'<a href="{rule.id}">Rule and code</a>'
+            self.rule.show_html(f"{escape(f'{rule.label}: {rule.text_for(secrecy)}')} {link}")
         self.rule.setVisible(rule is not None)

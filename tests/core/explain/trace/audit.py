@@ -22,8 +22,8 @@ MAY_SET = {
     "lastIncludedIndex": f"compact install {_RESET}",
     "commitIndex": f"commit follower-commits install {_RESET}",
     "lastApplied": f"apply install {_RESET}",
-    "nextIndex": "next-index count-copies back-off skip-term pipeline append-configuration stable-storage catch-up",
-    "matchIndex": "match-index count-copies own-copy append-configuration stable-storage",
+    "nextIndex": "next-index count-copies back-off skip-term pipeline append-configuration resend-lost catch-up",
+    "matchIndex": "match-index count-copies own-copy append-configuration resend-lost",
 }
 """The lines whose text allows a server to set each variable."""
 

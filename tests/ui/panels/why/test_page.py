@@ -133,6 +133,10 @@ class TestAskingOn:
         assert page.isVisible()
         assert page.answer == answer
 
+    def test_the_rule_says_which_words_are_not_the_papers(self, page) -> None:
+        assert "(§5.3, §5.4.2): Commit only" in page.rule.text()
+        assert "Implied: Take the highest" in page.rule.text()
+
     def test_the_rule_leads_to_its_code(self, person, page) -> None:
         page.rule.linkActivated.emit(re.search(r'href="([^"]+)"', page.rule.text())[1])
         assert person.window.panels["rules"].view.rule.id == "commit"

@@ -117,5 +117,5 @@ class RefusalCard(StepCard):
 
     def _refresh(self) -> None:
         rules = refusing_rules(self._attempt.moment)
-        self.rules.setText("\n\n".join(f"Raft's rule ({it.section}): {it.plain}" for it in rules))
+        self.rules.setText("\n\n".join(f"{it.label}: {it.plain}" for it in rules))
         self.rules.setVisible(bool(rules))

@@ -10,6 +10,7 @@ from raftviz.core.explain.harms.visible_harm import ticket_words, visible_harm
 from raftviz.core.properties import properties
 from raftviz.core.properties.lost_tickets import holder_and_loser, lost_bookings, witness_and_actor
 from raftviz.core.properties.properties import harmful
+from raftviz.core.reference.rulebook.rule import rule_label
 from raftviz.core.session.session import Session
 from raftviz.core.session.undo import Cursor
 from raftviz.core.sim.history import Moment
@@ -100,9 +101,9 @@ def _turning_texts(move: RepeatedMove, win: ChangedRuleWin) -> Iterator[str]:
         return
     if win.hunted_bug:  # Repeat the words of the rule that the student has chosen.
         bug = variant_named(win.hunted_bug)
-        yield f"Raft's rule ({bug.section}): {bug.paragraph('Correct')}"
+        yield f"{rule_label(bug.section)}: {bug.paragraph('Correct')}"
     elif rule := rule_behind(move):
-        yield f"Raft's rule ({rule.section}): {rule.plain}"
+        yield f"{rule.label}: {rule.plain}"
 
 
 def _endings(
