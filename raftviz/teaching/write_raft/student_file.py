@@ -224,6 +224,8 @@ class StudentFile:
         if (version.code, version.base) == (last.code, last.base):
             return
         unfinished = self._unfinished.setdefault(rule, set())
+        if _starts_over(last.code, version.code):
+            unfinished.clear()
         if all(old.code != version.code for old in self.history.versions(rule)):
             unfinished.add(version.code)
         obsolete = unfinished - {version.code, version.base}
@@ -233,3 +235,14 @@ class StudentFile:
 
     def _last(self, rule: str) -> CodeVersion:
         return self._latest.get(rule, CodeVersion(self.path, rule))
+
+
+def _starts_over(old: str, new: str) -> bool:
+    """Return whether most of a body was deleted or replaced at once."""
+    return _same_start(old, new) + _same_start(old[::-1], new[::-1]) < len(old) / 2
+
+
+def _same_start(old: str, new: str) -> int:
+    """Return the number of characters that two texts share at their start."""
+    length = min(len(old), len(new))
+    return next((at for at in range(length) if old[at] != new[at]), length)

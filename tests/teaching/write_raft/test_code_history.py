@@ -61,6 +61,12 @@ def test_pauses_in_typing_leave_no_versions(file: StudentFile) -> None:
     assert earlier(file) == ["return 0"]
 
 
+@pytest.mark.parametrize("body", ["", "return not a or a == b"], ids=["deleted", "pasted over"])
+def test_code_is_kept_when_the_student_starts_over(file: StudentFile, body: str) -> None:
+    typed(file, "if a:\n    return a == b\nreturn True", body)
+    assert earlier(reopened(file), TYPED) == ["if a:\n    return a == b\nreturn True"]
+
+
 @pytest.mark.parametrize("body", ["return 2", "return ("], ids=["saved", "draft"])
 @pytest.mark.parametrize("is_open", [True, False], ids=["open", "closed"])
 def test_typed_code_that_a_stale_copy_replaces_is_offered_back(

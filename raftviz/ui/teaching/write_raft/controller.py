@@ -13,7 +13,7 @@ from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.write_raft.code_history import ATTACKED, SOLVED
 from raftviz.teaching.write_raft.exercises import ERROR, EXERCISES, VIOLATES
 from raftviz.teaching.write_raft.solved import solved_exercises, update_solved
-from raftviz.ui.base.activities import LESSON_ACTIVITIES, Activities, Activity, Suspension
+from raftviz.ui.base.activities import LESSON_ACTIVITIES, Activities, Activity, Resume, Suspension
 from raftviz.ui.base.files.editor import edit_file
 from raftviz.ui.base.session.app_context import AppContext
 from raftviz.ui.teaching.write_raft.attacks import Attacks
@@ -63,7 +63,7 @@ class LabController(QObject):
         for cluster in (self.cluster, self.duels.cluster):
             cluster.changed.connect(self.changed)
             cluster.opened.connect(self._raise_panel)
-        self._activities.add_part(self.keeper.save)
+        self._activities.add_part(self._suspend)
 
     @property
     def file(self) -> "StudentFile | None":
@@ -136,6 +136,13 @@ class LabController(QObject):
             self._activities.return_to(self._origin)
             self.changed.emit()  # The lesson hasn't seen the verdicts yet.
 
+    def _suspend(self) -> Resume | None:
+        """Save the code. When the exercises return, they may be another student's."""
+        self.keeper.save()
+        if self._activities.occupation.activity is not Activity.EXERCISE:
+            return None
+        return lambda: None if self.file else self.files.with_student(self._open_files)
+
     def _raise_panel(self) -> None:
         """Show the panel, because the end of a lesson or of a comparison can have changed the layout."""
         self.close_check()
@@ -189,10 +196,10 @@ class LabController(QObject):
             self.attacks.forget()
 
     def follow_student(self) -> None:
-        """If another student has taken over while the exercises are shown, open their file."""
+        """If another student has taken over while the exercises are open, open their file."""
         if self._student != self._progress.student:
             self._student = self._progress.student
-            if self._activities.current is Activity.EXERCISE:
+            if self._activities.occupation.activity is Activity.EXERCISE:
                 self.files.with_student(self._open_files)
 
     def open_own_editor(self) -> None:

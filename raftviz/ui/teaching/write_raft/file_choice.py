@@ -41,7 +41,7 @@ class RuleFileChooser:
     ) -> None:
         self._context, self._progress = context, progress
         self._take, self._begin_duel = take, begin_duel
-        self.with_student: Callable[[Callable[[], object]], object] = lambda then: then()
+        self.with_student: Callable[[Callable[[], object]], None] = _at_once
         """Calls a function once it's known who is at the computer."""
 
     @property
@@ -109,7 +109,8 @@ class RuleFileChooser:
         """Write a file and open it. Return False if that fails, or if the name is another student's."""
         path = path.resolve()
         if (owner := self._progress.code.other_owner(path)) is not None:
-            self._context.controller.show_status(f"{_belongs_to(path, owner)} Choose another name.")
+            close, window = ("close", "OK", nothing), self._context.window
+            ConfirmDialog(_belongs_to(path, owner), "Choose another name.", [close], window).open()
             return False
         try:
             write_atomically(path, text.encode())
@@ -132,6 +133,10 @@ class RuleFileChooser:
         """Ask for the name of a file to create."""
         dialog = SaveDialog(self._context.window, title, {_KIND: create})
         dialog.open(self._unused_path(self.usual_file.parent))
+
+
+def _at_once(then: Callable[[], object]) -> None:
+    then()
 
 
 def _belongs_to(path: Path, owner: str) -> str:

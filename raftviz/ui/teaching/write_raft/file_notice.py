@@ -51,7 +51,7 @@ class FileNotice(QWidget):
                 partial(files.ask_for_name, "Save a copy", lab.save_copy),
             ),
             "bring-back": ("Bring my code back", partial(self._answer, wants_it_back=True)),
-            "keep-file": ("Keep the file's code", partial(self._answer, wants_it_back=False)),
+            "keep-file": ("Continue without it", partial(self._answer, wants_it_back=False)),
         }
 
     def _answer(self, *, wants_it_back: bool) -> None:
@@ -94,9 +94,7 @@ def _notice(lab: LabController, *, tells_mistake: bool) -> _Notice:
         text = f"{_sentence(file.write_error, name)} Your code is kept, but it can't run until it's saved."
         return _Notice(text, ("save-copy",))
     if file.replaced:
-        text = (
-            f"A change to {name} replaced the code you typed here for {listed([*file.replaced])}."
-        )
+        text = f"{name} no longer has the code you typed here for {listed([*file.replaced])}."
         return _Notice(text, ("bring-back", "keep-file"), tone="")
     return _remark(lab)
 

@@ -18,9 +18,7 @@ _TITLES = {
     TYPED: "Typed here",
     OUTSIDE: "Read from the file",
 }
-_NONE_YET = (
-    "There are none yet. raftviz keeps a version whenever you attack it or something replaces it."
-)
+_NONE_YET = "There are no earlier versions yet. raftviz keeps one whenever your code is attacked or replaced."
 
 
 class VersionList(ScrollingDialog):
@@ -30,7 +28,7 @@ class VersionList(ScrollingDialog):
         self._lab = lab = context.get(LabController)
         super().__init__(f"Earlier versions of {lab.rule}", context.window, width=600)
         self.versions = lab.file.earlier_versions(lab.rule) if lab.file else []
-        about = "If you bring one back, your current code joins this list."
+        about = "If you bring one back, your current code will be kept here, too."
         close = push_button("Close", self.reject)
         self.fill(text_label(about if self.versions else _NONE_YET), foot=(None, close))
         for version in self.versions:

@@ -12,6 +12,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.teaching.write_raft import rule_search
 from raftviz.teaching.write_raft.code_history import ATTACKED, SOLVED
 from raftviz.teaching.write_raft.rule_search import RuleFailed, RuleFinding
+from raftviz.ui.base.activities import Activities, Activity
 from raftviz.ui.teaching.write_raft.version_list import VersionList
 from tests.ui.teaching.write_raft.attack_processes import Processes
 from tests.ui.teaching.write_raft.trial_panel import choose, click, panel, pick
@@ -78,6 +79,7 @@ def test_a_new_file_never_replaces_another_students(person: Person) -> None:
     switch_to(person, "Dan")
     pick(person, "file-menu", "New file")
     choose(person, beas)
+    person.answer("close")
     assert RIGHT in beas.read_text("utf-8")
     assert person.window.lab.path != beas
 
@@ -98,6 +100,19 @@ def test_the_next_student_gets_a_new_file(person: Person, deletion: str) -> None
     person.answer("confirm")
     switch_to(person, "Dan")
     assert (shown(person), person.window.lab.path.name) == ("", "my_raft_2.py")
+
+
+def test_the_exercises_behind_the_home_page_get_the_next_students_file(person: Person) -> None:
+    person.window.command_actions["home"].trigger()
+    person.window.students.choose("Dan")
+    assert person.window.lab.path.name == "my_raft_2.py"
+
+
+def test_suspended_exercises_return_with_the_next_students_file(person: Person) -> None:
+    person.window.controller.open(Session.of_settings(Settings()))
+    person.window.students.choose("Dan")
+    person.window.context.get(Activities).resume(Activity.EXERCISE)
+    assert person.window.lab.path.name == "my_raft_2.py"
 
 
 def test_an_open_draft_does_not_bring_a_removed_student_back(person: Person) -> None:

@@ -92,7 +92,7 @@ class Students:
         self._ask(
             f"Reset progress {what}?",
             "This deletes the saved answers, challenge solutions and finished steps for "
-            f"“{visible_name(self.progress.student)}”. You can't undo this.",
+            f"“{visible_name(self.progress.student)}”, but not their code in Write Raft. You can't undo this.",
             "Reset",
             forget,
         )
