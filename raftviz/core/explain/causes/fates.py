@@ -20,6 +20,7 @@ from raftviz.core.explain.causes.blames import (
 )
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.event_words.message_words import DECIDING_FIELDS, decision_of
+from raftviz.core.explain.findings.copies import is_same_sending
 from raftviz.core.reason_words.table import words_for
 from raftviz.core.sim.events import Delivered, Lost
 from raftviz.core.sim.history import FLIGHTS_PER_EVENT, Moment, Part, Record
@@ -161,14 +162,28 @@ def exchanges_between(
 ) -> Iterator[Exchange]:
     """Yield the exchanges of the requests that were sent in the event ``since`` or later, the latest first.
 
-    A duplicated request has its own exchange. If no request was sent, ``unsent_exchange`` finds out why.
+    A duplicated request has its own exchange, but a copy that was stopped is omitted if another one wasn't.
+    If no request was sent, ``unsent_exchange`` finds out why.
     """
     facts, count = past.index.facts, past.moment.count
     sent = merge(
         *(facts.backwards((kind, sender, receiver), count) for kind in types), reverse=True
     )
     for _, flight_id in islice(takewhile(lambda found: found[0] >= since, sent), MOST_EXCHANGES):
-        yield exchange_of(past, _as_sent(past, flight_id))
+        request = _as_sent(past, flight_id)
+        exchange = exchange_of(past, request)
+        twins = (exchange_of(past, it) for it in copies_of(past, request) if it is not request)
+        if not _is_request_stopped(exchange) or all(map(_is_request_stopped, twins)):
+            yield exchange
+
+
+def copies_of(past: RunPast, flight: Flight) -> list[Flight]:
+    """Return a message as it was sent, and the duplicates that the network or an action has made of it."""
+    if flight.cause < 0:
+        return [flight]
+    later = past.index.facts.forwards(("duplicated", flight.cause), 0, past.moment.count)
+    flights = *past.record(flight.cause).flights, *(_as_sent(past, copy) for _, copy in later)
+    return [other for other in flights if is_same_sending(other, flight)]
 
 
 def unsent_exchange(
@@ -206,6 +221,10 @@ def saved_responses(arrival: Record, request: Flight) -> list[raft.Message]:
     types = RESPONSE_TYPES.get(type(request.message), ())
     earlier = waiting_for_disk(arrival.before, request.source, types)
     return waiting_for_disk(arrival.after, request.source, types)[len(earlier) :]
+
+
+def _is_request_stopped(exchange: Exchange) -> bool:
+    return exchange.is_stopped and exchange.arrived < 0
 
 
 def _as_sent(past: RunPast, flight_id: int) -> Flight:
@@ -313,13 +332,7 @@ def _with_later_response(past: RunPast, exchange: Exchange, request: Flight) -> 
 
 def _with_sent_response(past: RunPast, exchange: Exchange, response: Flight) -> Exchange:
     """Add the fate of a sent response to an exchange. If the response was duplicated, use the first copy to arrive."""
-    copies = past.index.facts.forwards(("duplicated", response.cause), 0, past.moment.count)
-    flights = *past.record(response.cause).flights, *(_as_sent(past, copy) for _, copy in copies)
-    endings = (
-        _with_own_response(past, exchange, flight)
-        for flight in flights
-        if flight.message is response.message and flight.target == response.target
-    )
+    endings = (_with_own_response(past, exchange, flight) for flight in copies_of(past, response))
     return min(endings, key=lambda end: (end.is_stopped, end.ended < 0, end.ended))
 
 

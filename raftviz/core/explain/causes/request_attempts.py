@@ -1,13 +1,14 @@
 """Find a client's request, each attempt to send it, and the log entries that leaders appended for it (§8)."""
 
+from collections.abc import Sequence
 from itertools import islice, takewhile
 
 import attrs
 
 from raftviz.core.explain.causes.entry_facts import commit_event
+from raftviz.core.explain.causes.fates import Exchange, copies_of, exchange_of
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.sim.clients.client import Client
-from raftviz.core.sim.links.network import Flight
 from raftviz.raft.addresses import Address
 from raftviz.raft.log import Command, Entry
 from raftviz.raft.messages import ClientRequest
@@ -66,14 +67,32 @@ def request_with(past: RunPast, client: Address, serial: int) -> SentRequest | N
     return SentRequest(sender.operation.command, first, -1 if done is None else done, end)
 
 
-def attempts_of(past: RunPast, request: SentRequest) -> list[Flight]:
-    """Return the messages in which a client sent a request, oldest first, as limited by ``_MOST_FOLLOWED``."""
-    return [
-        flight
-        for event, _ in _followed(past, request, "asked")
-        for flight in past.moment.branch[event].flights
-        if isinstance(flight.message, ClientRequest)
-    ]
+def attempts_of(
+    past: RunPast, request: SentRequest, repeats: Sequence[AppendedRequest] = ()
+) -> list[Exchange]:
+    """Return what became of each time that a client sent a request, oldest first, as limited by ``_MOST_FOLLOWED``.
+
+    If the network duplicated a request, the copy that got furthest stands for the attempt. Given ``repeats``, the
+    attempts end with the last of them, and always include those that led to the first two and the last two.
+    """
+    appends = {appended.event for appended in entries_of(past, request)}
+    needed = {past.record(it.event).cause for it in (*repeats[:2], *repeats[-2:])} - {-1}
+    request = attrs.evolve(request, end=max(needed) + 1) if needed else request
+    followed = [event for event, _ in _followed(past, request, "asked") if event not in needed]
+    sendings = {*needed, *followed[:2], *followed[len(needed) - _MOST_FOLLOWED :]}
+
+    def shortfall(copy: Exchange) -> tuple[bool, bool, bool, int]:
+        if copy.arrived in appends:
+            return False, False, False, copy.arrived
+        return True, copy.is_stopped, copy.arrived < 0, copy.ended
+
+    attempts = []
+    for event in sorted(sendings):
+        flights = (it for it in past.record(event).flights if isinstance(it.message, ClientRequest))
+        if flight := next(flights, None):
+            copies = (exchange_of(past, copy) for copy in copies_of(past, flight))
+            attempts.append(min(copies, key=shortfall))
+    return attempts
 
 
 def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:

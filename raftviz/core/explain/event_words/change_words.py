@@ -206,7 +206,9 @@ UNSAVED_LABEL = "not saved"
 # These wordings replace the usual one in some events.
 UNCOUNTED_WIN = Wording("{me} became the <leader>[ of <term> {term}]")
 LATE_VOTE = Wording("", "{me} also {votes|vote} for {other}")
-REPEATED_APPEND = Wording("{me} received a retry and appended {entries} again")
+RETRIED_APPEND = Wording("{me} received a retry and appended {entries} again")
+DUPLICATED_APPEND = Wording("the network duplicated a request, so {me} appended {entries} again")
+REPEATED_APPEND = Wording("{me} appended {entries} again")
 NEW_MEMBERS = Wording(
     "{me} appended {index:entry}, which {members}",
     "{me} {changes|change} the membership to {members}",

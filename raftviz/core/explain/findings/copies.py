@@ -63,13 +63,31 @@ def _covering_terms(entry: Entry, branch: Branch, count: int) -> Iterator[int]:
                     return  # This event has created the entry.
 
 
-def is_retry(change: Change) -> bool:
+def is_repeat(change: Change) -> bool:
     """Return whether the only entry of a change repeats a request that is earlier in the same log."""
     host = change.record.after
     match change.entries:
         case [entry] if entry.command and entry.command.client and isinstance(host, Host):
             return any(other.index < entry.index for other in entries_with(entry.command, host))
     return False
+
+
+def is_duplicated(branch: Branch, number: int) -> bool:
+    """Return whether the message of an event was sent once, but had arrived before: the network duplicated it."""
+    event = branch[number].event
+    if not isinstance(event, Delivered) or (flight := event.flight).cause < 0:
+        return False
+    earlier = (record.event for record in branch.records(flight.cause, number))
+    return any(
+        isinstance(it, Delivered) and not it.waits and is_same_sending(it.flight, flight)
+        for it in earlier
+    )
+
+
+def is_same_sending(flight: Flight, other: Flight) -> bool:
+    """Return whether two messages are the same one, or one is the network's duplicate of the other."""
+    is_alike = flight.message is other.message and flight.target == other.target
+    return is_alike and flight.cause == other.cause
 
 
 def known_entries(record: Record) -> tuple[Entry, ...]:

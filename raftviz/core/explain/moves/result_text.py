@@ -16,7 +16,7 @@ from raftviz.core.explain.event_words.count_text import is_unusual
 from raftviz.core.explain.event_words.entry_words import entries_words, quoted_command
 from raftviz.core.explain.event_words.read_text import local_read_risk
 from raftviz.core.explain.event_words.retry_text import retry_sentence
-from raftviz.core.explain.findings.copies import holders, is_retry
+from raftviz.core.explain.findings.copies import holders, is_repeat
 from raftviz.core.explain.findings.election import Prospect, shown_election
 from raftviz.core.explain.findings.guarantees import has_secret_bug, may_cite
 from raftviz.core.explain.majorities.argument import MajorityArgument
@@ -211,7 +211,7 @@ class _MoveTeller:
         if self._moment.committed.event_of(last.index, last.term) is not None:
             return say("{it} was already <committed>.", it=it)
         if change.kind is Kind.APPEND:
-            new = f"entry {last.index}" if is_retry(change) else "it"
+            new = f"entry {last.index}" if is_repeat(change) else "it"
             return say("No other server has {new} yet.", new=new)
         reason = why_uncommitted(self._moment, last.index, last.term)
         return paragraph(say("{it} isn't <committed> yet.", it=it), reason)

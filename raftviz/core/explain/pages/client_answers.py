@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from heapq import nlargest
+from itertools import pairwise
 
 import attrs
 
@@ -15,6 +16,7 @@ from raftviz.core.explain.causes.request_attempts import (
     request_at,
     request_with,
 )
+from raftviz.core.explain.findings.copies import is_duplicated
 from raftviz.core.explain.findings.receipts import Receipt, receipt_in, result_words
 from raftviz.core.explain.pages.answer import (
     QuestionGroup,
@@ -106,11 +108,11 @@ def answer(past: RunPast, picked: PickedQuestion) -> WhyAnswer | None:
     request = request_at(past, picked.who, picked.event)
     if request is None or picked.event >= past.moment.count:
         return None
-    course = RequestCourse(past, request)
+    copies = _repeats(past, request) if picked.kind is QuestionKind.REPEATED else []
+    course = RequestCourse(past, request, copies)
     if not course.attempts:
         return None
     if picked.kind is QuestionKind.REPEATED:
-        copies = _repeats(past, request)
         return _repeat_answer(course, copies) if copies else None
     assert picked.kind in (QuestionKind.WAITS, QuestionKind.RESULT)
     if request.done >= 0:
@@ -322,19 +324,8 @@ def _repeat_title(past: RunPast, request: SentRequest) -> Phrase:
 def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyAnswer:
     """Answer why a request is in the log twice, and say whether the servers execute the repeat."""
     past, (first, repeat) = course.past, copies[:2]
-    pairs = zip(course.attempts, course.outcomes, strict=True)
-    delay = next((outcome for attempt, outcome in pairs if attempt.arrived == first.event), None)
     values = {"server": repeat.leader, "index": repeat.entry.index}
-    template = "{client} didn't get a result and retried, so {server} appended a duplicate as {index:entry}."
-    if past.record(first.event).cause == past.record(repeat.event).cause or not course.attempts[1:]:
-        template, delay = (
-            "The {request} reached {server} twice, so it was appended again as {index:entry}.",
-            None,
-        )
-    findings = [
-        RequestFinding(course.say(template, **values), (repeat.event,), rule="execute-once"),
-        delay.as_earlier if delay and delay.setback is not Setback.NONE else None,
-    ]
+    findings = _repeat_causes(course, copies)
     steps, what_follows, moment = [], NOTHING_SAID, past.moment
     if (
         stored := past.appended_at(repeat.leader, first.entry.index, first.entry.term)
@@ -363,3 +354,22 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
         )
     page = request_page(course, _repeat_title(past, course.request), findings, steps)
     return attrs.evolve(page, what_follows=what_follows)
+
+
+def _repeat_causes(course: RequestCourse, copies: list[AppendedRequest]) -> list[RequestFinding]:
+    """Say whether the network or a retry caused the repeats. If both did, tell the first repeat of each kind."""
+    past, findings, delays = course.past, dict[str, RequestFinding](), []
+    for earlier, repeat in pairwise(copies):
+        sendings = sorted(past.record(it.event).cause for it in (earlier, repeat))
+        if is_duplicated(past.moment.branch, repeat.event):
+            template = "The network duplicated {client}'s {request}, so {server} appended it again as {index:entry}."
+        elif sendings[0] < 0:
+            template = "{server} appended the {request} again as {index:entry}, but the recording doesn't show why."
+        else:
+            template = "{client} didn't get a result and retried, so {server} appended a duplicate as {index:entry}."
+            pairs = zip(course.attempts, course.outcomes, strict=True)
+            delays += [outcome for attempt, outcome in pairs if attempt.sent == sendings[0]]
+        text = course.say(template, server=repeat.leader, index=repeat.entry.index)
+        findings.setdefault(template, RequestFinding(text, (repeat.event,), rule="execute-once"))
+    delay = worst_of(delays[:1])
+    return [*findings.values(), *([delay.as_earlier] if delay else [])]

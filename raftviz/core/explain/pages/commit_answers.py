@@ -188,15 +188,13 @@ def tell_failed_copies(page: EntryPage) -> None:
         page.add(template, page.event, me=host.id)
         return
     page.roll_call = roll_calls.copies_roll_call(then, host.id, entry.index, past)
-    if any(line.decides and line.blamed for line in page.lines):
-        page.keep_stopped_requests(then)
-    template = "{summary}."
-    if prevents_majority(page.count, page.lines):
+    template, is_prevented = "{summary}.", prevents_majority(page.count, page.lines)
+    if is_prevented:
         template = "{me} never <committed> {entry} <because> {summary}."
     elif has_ended:
         _tell_end(page, end, "could count enough copies", is_cause=not is_cut_off(then, host.id))
         template = "At that point, {summary}."
-    page.add_summary(template, then, me=host.id)
+    page.add_summary(template, then, blames=is_prevented, me=host.id)
 
 
 def _tell_end(page: EntryPage, end: int, rest: str, /, *, is_cause: bool, **values: object) -> None:

@@ -12,6 +12,7 @@ from raftviz.core.explain.causes.lost_entries import lost_entries_words
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.event_words.bug_text import bug_sentence
 from raftviz.core.explain.event_words.entry_words import entries_words
+from raftviz.core.explain.findings.copies import is_duplicated
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.pages import roll_calls
 from raftviz.core.explain.pages.answer import WhyAnswer
@@ -246,8 +247,10 @@ def _retry(page: EntryPage) -> list[WhyFragment]:
         for other in host.server.log.slice(entry.index, entry.index + _MOST_LATER):
             if command and other.command == command and other.term > entry.term:
                 template = "{client} retried, and the request is now in entry {index}."
-                text = page.say(template, client=command.client, index=other.index)
                 created = facts.creation(past, other.index, other.term)
+                if created >= 0 and is_duplicated(past.moment.branch, created):
+                    template = "The network duplicated the request, and it's now in entry {index}."
+                text = page.say(template, client=command.client, index=other.index)
                 return [WhyFragment(text, (created,) if created >= 0 else ())]
     return []
 

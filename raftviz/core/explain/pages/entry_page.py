@@ -4,7 +4,6 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import blamed_by, cause_words
-from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.event_words.bug_text import bug_words
@@ -12,7 +11,7 @@ from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.election_words import word_count
 from raftviz.core.explain.pages.entry_questions import entry_name
-from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, line_of, sum_up
+from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, only_blamed, sum_up
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
@@ -75,29 +74,31 @@ class EntryPage:
         text = self.say(template, cause=cause_words(self.past, *blamed, link="when"), **values)
         self.parts.append(WhyFragment(text, tuple(it for it in events if it >= 0), blamed))
 
-    def add_summary(self, template: str, then: RunPast, spare: int = 0, **values: object) -> bool:
-        """Add a sentence in which ``{summary}`` sums up the roll call. Leave ``spare`` words for later sentences."""
+    def add_summary(
+        self,
+        template: str,
+        then: RunPast,
+        spare: int = 0,
+        *,
+        blames: bool = False,
+        **values: object,
+    ) -> bool:
+        """Add a sentence in which ``{summary}`` sums up the roll call. Leave ``spare`` words for later sentences.
+
+        If it ``blames``, the summary tells what actions stopped instead of what became of the last requests.
+        """
+        roll_call = (
+            only_blamed(then, self.roll_call) if self.roll_call and blames else self.roll_call
+        )
         room = (
             MOST_WORDS
             - spare
             - word_count(*self.parts, WhyFragment(self.say(template, summary="", **values)))
         )
-        if summary := self.roll_call and sum_up(then, self.roll_call, min(room, 26)):
+        if summary := roll_call and sum_up(then, roll_call, min(room, 26)):
             text = self.say(template, summary=summary.text, **values)
             self.parts.append(attrs.evolve(summary, text=text))
         return bool(summary)
-
-    def keep_stopped_requests(self, then: RunPast) -> None:
-        """Let each line of the roll call describe only its stopped requests, unless a retry delivered the entry."""
-        assert self.roll_call is not None
-        retold = {
-            line.server: line_of(then, line.wording, stopped, decides=line.decides)
-            for line in self.lines
-            if line.fate is not Fate.NEVER_SENT and not line.exchanges[0].agrees
-            if (stopped := [exchange for exchange in line.exchanges if exchange.is_stopped])
-        }
-        lines = tuple(retold.get(line.server, line) for line in self.roll_call.lines)
-        self.roll_call = attrs.evolve(self.roll_call, lines=lines)
 
     def add_changed_rule(self, event: int) -> None:
         """Name the changed rule about logs or commits that has decided an event, unless it is secret."""

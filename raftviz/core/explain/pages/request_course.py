@@ -1,13 +1,13 @@
 """Tell what has become of each attempt of a client's request, as sentences and as steps (§8)."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
-from itertools import groupby
+from itertools import groupby, pairwise
 
 import attrs
 
 from raftviz.core.explain.causes.blames import Blame, blamed_by, cause_words
-from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
+from raftviz.core.explain.causes.fates import Exchange, Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     AppendedRequest,
@@ -16,6 +16,7 @@ from raftviz.core.explain.causes.request_attempts import (
     deletion_of,
     entries_of,
 )
+from raftviz.core.explain.findings.copies import is_duplicated
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence, WhyStep
 from raftviz.core.explain.pages.answer_form import MOST_WORDS, has_room
 from raftviz.core.explain.pages.roll_calls import copies_roll_call
@@ -65,14 +66,17 @@ class RequestFinding:
 class RequestCourse:
     """The story of a client's request: its ``attempts``, their ``outcomes``, and its log ``entries``, oldest first."""
 
-    def __init__(self, past: RunPast, request: SentRequest) -> None:
+    def __init__(
+        self, past: RunPast, request: SentRequest, repeats: Sequence[AppendedRequest] = ()
+    ) -> None:
+        """If ``repeats`` are given, follow only the attempts up to the last of these entries."""
         self.past, self.request = past, request
-        self.attempts = [exchange_of(past, flight) for flight in attempts_of(past, request)]
+        self.attempts = attempts_of(past, request, repeats)
         self.entries = entries_of(past, request)
         # The next attempt can be missing from ``attempts``, which leaves out the middle of a long series.
         retries = [past.first_after(("asked", request.client), it.sent) for it in self.attempts]
-        ends = [*retries[:-1], request.done]
-        self.outcomes = [self._outcome(*pair) for pair in zip(self.attempts, ends, strict=False)]
+        ends = [retry if 0 <= retry < request.end else request.done for retry in retries]
+        self.outcomes = [self._outcome(*pair) for pair in zip(self.attempts, ends, strict=True)]
 
     def say(self, template: str, /, **values: object) -> Phrase:
         """Fill a template, which can also have the fields ``{client}`` and ``{request}``."""
@@ -88,10 +92,11 @@ class RequestCourse:
         if attempt.arrived >= 0 and attempt.fate is not Fate.UNKNOWN:
             if attempt.agrees is False and attempt.fate in (Fate.REFUSED, Fate.ON_ITS_WAY):
                 return self._rejection(attempt)
-            if attempt.response is None:
+            # What became of a response that was sent after the next attempt can't have caused that attempt.
+            if attempt.response is None or attempt.arrived < given_up < attempt.response.cause:
                 # A crash is the cause only if no other fault had already blocked the commit.
                 unanswered = self._unanswered(attempt, given_up)
-                if unanswered.blamed or attempt.fate is not Fate.CRASHED:
+                if unanswered.blamed or attempt.response or attempt.fate is not Fate.CRASHED:
                     return unanswered
         setback = Setback.LOST if attempt.is_stopped else Setback.NONE
         subject, label = "{client}'s {request} to {server}", "the {request} {verb}{state}"
@@ -190,7 +195,7 @@ class RequestCourse:
             template = "{server} couldn't <commit> {client}'s {request} as {index:entry} {blame}"
         if appended and (deletion := deletion_of(self.past, appended)) >= 0:
             template, events = f"{template}, and it later deleted the entry", (*events, deletion)
-        elif attempt.fate is Fate.CRASHED:
+        elif attempt.fate is Fate.CRASHED and attempt.response is None:
             template += ", and {server} later crashed"
         text = self.say(f"{template}.", blame=cause_words(self.past, *blamed), **values)
         short = self.say(label + (", but {stopped}" if stopped else ""), **values)
@@ -198,7 +203,7 @@ class RequestCourse:
         return RequestFinding(text, events, blamed, rule, short, Setback.UNANSWERED)
 
     def steps(self, deciding: Sequence[RequestFinding]) -> list[WhyStep]:
-        """Return a step for each attempt and each deleted entry. Consecutive attempts that went alike share a step."""
+        """Return a step for each attempt, duplicate and deleted entry. Consecutive attempts that went alike share a step."""
         steps, pairs = [], zip(self.attempts, self.outcomes, strict=True)
         for (server, _), group in groupby(pairs, lambda it: (it[0].receiver, str(it[1].label))):
             attempts, found = zip(*group, strict=True)
@@ -208,17 +213,34 @@ class RequestCourse:
             events = attempts[0].sent, *(event for outcome in found for event in outcome.events)
             decides = any(outcome.events == told.events for outcome in found for told in deciding)
             steps.append(WhyStep(text, tuple(dict.fromkeys(events)), decides))
-        sender = self.past.record(self.attempts[-1].sent).after
-        sent = sender.operation.attempts if isinstance(sender, Client) and sender.operation else 0
-        if (omitted := sent - len(self.attempts)) > 0:
-            times = "one more time" if omitted == 1 else f"{omitted:,} more times"
-            text = self.say("{client} tried {times}", times=times)
-            steps.append(WhyStep(text, (self.attempts[:2][-1].sent,)))
+        steps += self._omitted_attempts()
         for appended in self.entries:
+            values = {"server": appended.leader, "index": appended.entry.index}
+            is_told = any(attempt.arrived == appended.event for attempt in self.attempts)
+            if not is_told and is_duplicated(self.past.moment.branch, appended.event):
+                text = self.say(
+                    "The network's duplicate reached {server}: appended as #{index}", **values
+                )
+                decides = any(appended.event in told.events for told in deciding)
+                steps.append(WhyStep(text, (appended.event,), decides))
             if (deletion := deletion_of(self.past, appended)) >= 0:
-                values = {"server": appended.leader, "index": appended.entry.index}
                 steps.append(WhyStep(self.say("{server} deleted #{index}", **values), (deletion,)))
         return steps
+
+    def _omitted_attempts(self) -> Iterator[WhyStep]:
+        """Yield a step for each series of attempts that ``attempts`` leaves out."""
+
+        def place(attempt: Exchange) -> int:
+            sender = self.past.record(attempt.sent).after
+            return (
+                sender.operation.attempts if isinstance(sender, Client) and sender.operation else 0
+            )
+
+        for earlier, later in pairwise(self.attempts):
+            if (omitted := place(later) - place(earlier) - 1) > 0:
+                times = "one more time" if omitted == 1 else f"{omitted:,} more times"
+                first = self.past.first_after(("asked", self.request.client), earlier.sent)
+                yield WhyStep(self.say("{client} tried {times}", times=times), (first,))
 
 
 def _is_blocked(roll_call: RollCall) -> bool:

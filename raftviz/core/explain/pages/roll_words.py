@@ -15,7 +15,7 @@ from raftviz.core.explain.causes.blames import (
 from raftviz.core.explain.causes.fates import Exchange, Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, RollLine
-from raftviz.core.reason_words.table import reason_title
+from raftviz.core.reason_words.table import reason_title, say_about, words_for
 from raftviz.core.sim.events import Lost
 from raftviz.core.sim.links.network import HeldFlight
 from raftviz.core.sim.quorum_counts import Counted, QuorumCount
@@ -39,6 +39,8 @@ class RollWording:
     refused: str = "refused"
     index: int = 0
     term: int = 0
+    is_partial: bool = False
+    """Whether the lines leave out later requests, so that a summary may not speak of all of them."""
 
 
 VOTES = RollWording(
@@ -148,21 +150,69 @@ def line_of(
         tuple(exchanges), wording,
     )  # fmt: skip
     text = _filled(past, _WORDS[_situation(past, line)][0], [line])
-    cause = _reason(past, main) if main.fate in (Fate.REFUSED, Fate.IGNORED) else NOTHING_SAID
-    if blamed:
-        template = "{because}" if main.is_stopped else "resent after {blame}"
-        if not main.is_stopped and main.fate is Fate.NEVER_SENT:
-            template = "because {leader} was still waiting for a response after {blame}"
-        # What stopped an earlier request has not stopped this response, and vice versa.
-        alike = (it.blamed for it in exchanges if it.concerns_response == main.concerns_response)
-        blamed = blamed_by(alike) if main.blamed else blamed
-        blame, because = action_words(past, *blamed), cause_words(past, *blamed)
-        cause = past.say(template, leader=main.sender, blame=blame, because=because)
-    elif cause:
-        cause = say("<because> {cause}", cause=cause)
+    return attrs.evolve(line, text=text, cause=_cause(past, exchanges))
+
+
+def _cause(past: RunPast, exchanges: Sequence[Exchange]) -> Phrase:
+    """Say why the first exchange had its fate. What stopped only earlier exchanges is told apart from that."""
+    main, *others = exchanges
+    if (
+        main.blamed
+    ):  # What stopped an earlier request has not stopped this response, and vice versa.
+        others = [it for it in others if it.concerns_response == main.concerns_response]
+    earlier = [it.blamed for it in others if not {*it.blamed} <= {*main.blamed}]
+    own = NOTHING_SAID
+    if main.blamed:
+        own = cause_words(past, *main.blamed)
+    elif main.fate in (Fate.REFUSED, Fate.IGNORED) and (reason := _reason(past, main)):
+        own = say("<because> {reason}", reason=reason)
     elif _is_random(past, main):
-        cause = say("at random")
-    return attrs.evolve(line, text=text, cause=cause)
+        own = say("at random")
+    if not earlier:
+        return own
+    if main.is_stopped or main.fate is Fate.REFUSED:
+        template = "{blame} blocked " + ("earlier ones" if earlier[1:] else "an earlier one")
+        template = "{own}; " + template if own else template
+    elif main.fate is Fate.NEVER_SENT:
+        template = "because {leader} was still waiting for a response after {blame}"
+    else:
+        template = "resent after {blame}"
+    blame = action_words(past, *blamed_by(earlier))
+    return past.say(template, own=own, leader=main.sender, blame=blame)
+
+
+def only_blamed(past: RunPast, roll_call: RollCall) -> RollCall:
+    """Return a roll call for a summary of what actions stopped, whatever became of later requests.
+
+    If one action alone stopped enough requests to prevent the majority, the others are left out.
+    """
+    lines = [
+        line
+        for line in roll_call.lines
+        if isinstance(line, ExchangeLine) and line.decides and line.blamed
+        if line.fate is not Fate.NEVER_SENT and not line.exchanges[0].agrees
+    ]
+    actions = blamed_by(line.blamed for line in lines)
+    for action in actions:
+        if is_denied_by(roll_call.count, own := [it for it in lines if action in it.blamed]):
+            actions, lines = (action,), own
+            roll_call = attrs.evolve(roll_call, lines=tuple(own))
+            break
+    stopped = {
+        line.server: [it for it in line.exchanges if not {*actions}.isdisjoint(it.blamed)]
+        for line in lines
+    }
+    is_partial = any(line.exchanges[0] not in stopped[line.server] for line in lines)
+    retold = {
+        line.server: line_of(
+            past,
+            attrs.evolve(line.wording, is_partial=is_partial),
+            stopped[line.server],
+            decides=True,
+        )
+        for line in lines
+    }
+    return attrs.evolve(roll_call, lines=tuple(retold.get(it.server, it) for it in roll_call.lines))
 
 
 def own_line(
@@ -281,6 +331,10 @@ def _fragment(
     if blamed := blamed_by(each.blamed for each in lines):
         is_alone = line.blamed == main.blamed or not main.is_stopped
         template = _BLAMING.get(situation if is_alone else "", "{blame} blocked {messages}")
+        if not main.blamed and main.fate is Fate.REFUSED:
+            template = "{servers} {refused} after {blame} had blocked an earlier one"
+        elif not main.blamed and _is_random(past, main):
+            template = "{blame} and random loss stopped {messages}"
     reason = about_each(_reason(past, main)) if lines[1:] else _reason(past, main)
     is_named = len(blamed) == 1 and blamed == blamed_by(each.blamed for each in earlier)
     return _filled(
@@ -372,8 +426,9 @@ def _filled(past: RunPast, template: str, lines: list[ExchangeLine], **more: Tex
         about = "{server} {agreed}, but its response" if is_told else "{server}'s response"
     is_repeated = main.is_stopped and sum(each.is_stopped for each in line.exchanges) > 1
     values["s"] = "s" if is_many or is_repeated else ""
+    some = "{requests}" if values["s"] else "a {request}"
     messages = {
-        "to": "{whose} {requests} to {servers}",
+        "to": (some if wording.is_partial else "{whose} {requests}") + " to {servers}",
         "from": "the {response}{s} from {servers}",
         "between": "the messages to and from {servers}",
     }[direction]
@@ -405,10 +460,14 @@ def _has_stored(exchange: Exchange, index: int) -> bool:
 
 
 def _reason(past: RunPast, exchange: Exchange) -> Phrase:
-    """Return what follows “because” in the sentence of the recorded reason."""
+    """Return what follows “because” in the sentence of the recorded reason, or else in its caption."""
     if exchange.reason is None or past.moment.secrecy.hides_explanations:
         return NOTHING_SAID
-    return past.moment.naming.renamed(split_reason(reason_title(exchange.reason))[1])
+    _, reason = split_reason(reason_title(exchange.reason))
+    if not reason and exchange.reason.form == "usual":
+        row = attrs.evolve(words_for(exchange.reason.reason), sentence="{cause}")
+        reason = say_about(exchange.reason, row.template("usual")) if row.cause else reason
+    return past.moment.naming.renamed(reason)
 
 
 def _is_random(past: RunPast, exchange: Exchange) -> bool:

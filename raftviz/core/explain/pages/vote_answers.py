@@ -22,7 +22,11 @@ from raftviz.core.explain.pages.election_words import (
     word_count,
 )
 from raftviz.core.explain.pages.leader_answers import leaders
-from raftviz.core.explain.pages.roll_calls import election_roll_call, without_idle_causes
+from raftviz.core.explain.pages.roll_calls import (
+    election_roll_call,
+    heartbeat_roll_call,
+    without_idle_causes,
+)
 from raftviz.core.explain.pages.roll_words import (
     VOTES,
     ExchangeLine,
@@ -289,7 +293,7 @@ def _ending(past: RunPast, me: int, end: int) -> WhyFragment:
 
 
 def rising_term(past: RunPast, me: int) -> WhyAnswer:
-    """Say why the last finished election of a candidate has failed."""
+    """Say what keeps the leader's heartbeats from a candidate, or else why its last finished election failed."""
     then, roll_call = _previous(past, me)
     if roll_call:
         # If an action stopped a refusal, it would also have stopped a vote.
@@ -303,14 +307,47 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
     template = (
         "{me} keeps failing to win, and each timeout starts a new <election> with a higher <term>"
     )
+    fact = tell(past, template, *attempts(past, me)[:2], me=me)
+    missed = sum_up(then, roll_call) if roll_call else UNSAID
+    is_prevented = roll_call is not None and prevents_majority(roll_call.count, roll_call.lines)
+    causes = timing_cause(past), tell(past, "last time, {missed}", missed=missed)
+    if heartbeats := _blocked_heartbeats(then, me):
+        silence = sum_up(then, heartbeats, MOST_WORDS - word_count(fact) - 7)
+        if not (is_prevented and {*silence.blamed} <= {*missed.blamed}):
+            unheard = tell(
+                past, "it didn't hear from the <leader> <because> {silence}", silence=silence
+            )
+            causes, roll_call = (unheard, causes[1] if is_prevented else UNSAID), heartbeats
     return page(
-        tell(past, template, attempts(past, me)[0], me=me),
-        timing_cause(past),
-        tell(past, "last time, {missed}", missed=sum_up(then, roll_call)) if roll_call else UNSAID,
+        fact,
+        *causes,
         rule=why.START_ELECTION,
         roll_call=roll_call,
         what_follows=next_timeout(past, me),
     )
+
+
+def _blocked_heartbeats(past: RunPast, me: int) -> RollCall | None:
+    """Return the roll call of a leader's heartbeats, if an action kept them from a candidate during this election.
+
+    A heartbeat with a stale term wouldn't end the election, so it counts only if the same action began the elections.
+    """
+    began, term = past.last_change("role", me), past.host(me).server.current_term
+    origin = {*first_timeout(past, me).blamed}
+    for leader in sorted(past.moment.servers, key=past.leader_since, reverse=True):
+        if leader == me or past.leader_since(leader) < 0:
+            continue
+        (line,) = heartbeat_roll_call(past, leader, me).lines
+        assert isinstance(line, ExchangeLine)
+        blocked = [
+            sent
+            for sent in line.exchanges
+            if sent.request and sent.blamed and sent.ended > began
+            if term_of(sent.request.message) >= term or origin & {*sent.blamed}
+        ]
+        if blocked:
+            return RollCall((line_of(past, line.wording, blocked, decides=True),))
+    return None
 
 
 def no_leader(past: RunPast) -> WhyAnswer:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from operator import attrgetter
 
 from raftviz.core.explain.causes.causality_index import causality_indexes
-from raftviz.core.explain.causes.fates import Exchange, Fate, exchange_of
+from raftviz.core.explain.causes.fates import Exchange, Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     attempts_of,
@@ -100,7 +100,7 @@ def _why_silent(past: RunPast, operation: Operation) -> str:
     host, request = past.host(operation.asked), request_at(past, operation.command.client)
     if request is None or not (attempts := attempts_of(past, request)):
         return _why_stopped(host) or OVERDUE  # The history begins after the request.
-    attempt = exchange_of(past, attempts[-1])
+    attempt = attempts[-1]
     is_lost = attempt.fate in (Fate.LOST, Fate.CRASHED)
     if is_lost and attempt.response:
         return RESPONSE_LOST

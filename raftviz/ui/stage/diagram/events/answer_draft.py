@@ -122,6 +122,9 @@ class AnswerDraft(DiagramDraft):
             if not told or min(it.lanes) < 0 or (it.end or it.origin) in ends
         ]
         shown = (told or cited.events).union(*((it.origin, it.end or it.origin) for it in arrows))
+        shown |= {
+            at for it in (cited.answer.sentences if cited.answer else ()) for at in it.events[:1]
+        }
         named = [] if told else [it.broadcast for it in (*arrows[:1], *arrows[-1:])]
         arrows = [it if it.broadcast in named else attrs.evolve(it, label="") for it in arrows]
 

@@ -9,6 +9,7 @@ from raftviz.core.sim.actions.messages import MessageAction
 from raftviz.core.sim.actions.variants import VariantAction
 from raftviz.core.sim.events import ActionPerformed, Delivered, Lost, Wrote
 from raftviz.core.sim.history import Moment
+from raftviz.raft.messages import NotLeader
 from raftviz.system.text_rules import elided
 from raftviz.ui.stage.diagram.events.action_names import RULES_CHANGE
 from raftviz.ui.stage.diagram.events.model import DOT, NETWORK, EventMark, LaneNote, LaneSign
@@ -60,7 +61,8 @@ def plain_mark(scope: DiagramScope, number: int) -> EventMark:
             if Kind.RESPONSE in shown:
                 words = f"“{scope.words_of(record.flights[0]).label}” is sent"
         case Delivered(flight=flight) if record.part < 0:
-            lane, words = flight.source, "result arrives" if Kind.RESPONSE in shown else ""
+            noun = "rejection" if isinstance(flight.message, NotLeader) else "result"
+            lane, words = flight.source, f"{noun} arrives" if Kind.RESPONSE in shown else ""
         case Delivered(waits=True):
             words = "message is queued"
         case Wrote(failed=failed) if Kind.FINISHED_WRITE in shown:

@@ -5,6 +5,7 @@ open. Both are facts about the times of clients, which the lanes of servers cann
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
 from typing import NamedTuple
 
 from raftviz.core.changes.change import ChangeKind as Kind
@@ -147,12 +148,13 @@ def _attempts(
     if not (isinstance(sender, Client) and sender.operation and sender.operation.attempts == 1):
         first = None
         yield BarEvent(-1, LaneNote("request", words))
-    for flight in request.attempts:
-        ending = end.branch.ending_of(flight.id) or NEVER
-        spot = (ending, flight.target) if (ending, flight.target) in marks else None
-        if spot or flight is first:
-            note = LaneNote("request", words if flight is first else AGAIN)
-            yield BarEvent(flight.cause, note, spot)
+    # The network's duplicate of a request is no attempt of the client.
+    for sent, copies in groupby(request.attempts, lambda flight: flight.cause):
+        endings = sorted((end.branch.ending_of(it.id) or NEVER, it.target) for it in copies)
+        spot = next((ending for ending in endings if ending in marks), None)
+        is_first = first is not None and sent == first.cause
+        if spot or is_first:
+            yield BarEvent(sent, LaneNote("request", words if is_first else AGAIN), spot)
 
 
 def _answer(scope: DiagramScope, number: int, notes: ClientNotes) -> BarEvent:

@@ -7,6 +7,7 @@ from raftviz.core.changes.change import ChangeKind as Kind
 from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.event_words.change_words import LABELS
 from raftviz.core.explain.event_words.message_words import answered_command
+from raftviz.core.explain.findings.copies import is_duplicated
 from raftviz.core.explain.findings.receipts import receipt_words, receipts_at, tickets_for_one_seat
 from raftviz.core.session.milestone_index import moment_after
 from raftviz.core.sim.actions.types import Request
@@ -26,6 +27,7 @@ from raftviz.ui.stage.diagram.events.scope import DiagramScope
 LONGEST_TEXT, _MOST_TICKETS = 22, 2
 
 RESENT = "(resent)"
+DUPLICATED = "duplicated"
 
 _SEARCHED_ENTRIES = 50
 """A request counts as repeated if a log has it among this number of last entries."""
@@ -129,7 +131,9 @@ class ClientNotes:
         # Servers without sessions ignore the number, and an author's idea may count in another way.
         bugs = moment_after(end, number).network.variants_of(flight.target)
         is_compared = serials and self._scope.other.end and "no_sessions" not in bugs
-        if end.secrecy.shows("sessions") or is_compared:
+        if is_duplicated(end.branch, number):
+            text = DUPLICATED
+        elif end.secrecy.shows("sessions") or is_compared:
             text = ": ".join(filter(None, (f"request {command.serial}{again}", text)))
         elif again:
             text = f"{text or 'asks'}{again}"
