@@ -135,6 +135,14 @@ class Exchange:
         """Whether a message was lost, or whether an action keeps it waiting."""
         return self.fate in (Fate.LOST, Fate.CRASHED) or bool(self.blamed)
 
+    @property
+    def is_stale(self) -> bool:
+        """Whether a leader's request arrived, but was rejected because a later term had begun."""
+        told = self.reason
+        return (
+            told is not None and told.reason is why.REJECT_STALE_LEADER and told.form != "exception"
+        )
+
 
 def exchange_of(past: RunPast, request: Flight) -> Exchange:
     """Return what has become of a request. Given a response, return the exchange to which the response belongs."""

@@ -126,7 +126,7 @@ def _tell_missing_copies(page: EntryPage, leader: Host, end: int) -> None:
     if end < past.moment.count:
         template = "Only a <leader> sends entries, and {leader} isn't the leader anymore."
         page.add(template, end, leader=leader.id)
-    else:
+    elif not main.is_stale:  # No further attempt of a stale leader can succeed.
         _tell_next_attempt(page, leader, main.fate)
 
 

@@ -39,7 +39,7 @@ from raftviz.core.sim.quorum_counts import Counted, QuorumCount, count_quorum
 from raftviz.core.sim.units import NEVER
 from raftviz.raft import messages as raft
 from raftviz.raft.extensions.reasons import LOSE_QUORUM
-from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING, REJECT_STALE_LEADER, WIN_ELECTION
+from raftviz.raft.reasons import REJECT_MISMATCH, REJECT_MISSING, WIN_ELECTION
 from raftviz.raft.sentences import Phrase, say
 from raftviz.raft.server import Candidate, Leader, PreCandidate, Server
 
@@ -381,7 +381,7 @@ def _deciding(past: RunPast, exchanges: list[Exchange], most: int = 0) -> list[E
     """
     main = next((each for each in exchanges if not _is_futile(past, each)), exchanges[0])
     chosen, blamed = [main], {*main.blamed}
-    if main.is_stopped or main.fate in _PENDING or _is_stale(main):
+    if main.is_stopped or main.fate in _PENDING or main.is_stale:
         for exchange in exchanges[exchanges.index(main) + 1 :]:
             if exchange.is_stopped and (len(chosen) < most or not blamed >= {*exchange.blamed}):
                 chosen.append(exchange)
@@ -412,12 +412,6 @@ def _is_futile(past: RunPast, exchange: Exchange) -> bool:
     return is_blocked or not past.host(exchange.receiver).is_up
 
 
-def _is_stale(exchange: Exchange) -> bool:
-    """Return whether a leader's request arrived, but was rejected because a later term had begun."""
-    told = exchange.reason
-    return told is not None and told.reason is REJECT_STALE_LEADER and told.form != "exception"
-
-
 def _is_of_term(exchange: Exchange, term: int) -> bool:
     request = exchange.request
     return request is None or "term" in request.unknown or raft.term_of(request.message) == term
@@ -443,7 +437,7 @@ def _copies(past: RunPast, leader: int, follower: int, index: int) -> list[Excha
     since = max(began, past.appended_at(leader, index))
     sent = exchanges_between(past, leader, follower, since, FROM_LEADER)
     # A rejection for a stale term is final, whatever becomes of its response.
-    carrying = [_as_request(it) if _is_stale(it) else it for it in sent if _carries(it, index)]
+    carrying = [_as_request(it) if it.is_stale else it for it in sent if _carries(it, index)]
     if _stores(past, follower, leader, index):
         # After many retries, the request that brought the entry is too old to be among those found.
         first = exchange_at(past, past.appended_at(follower, index))

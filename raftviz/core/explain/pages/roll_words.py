@@ -332,7 +332,7 @@ def _fragment(
         is_alone = line.blamed == main.blamed or not main.is_stopped
         template = _BLAMING.get(situation if is_alone else "", "{blame} blocked {messages}")
         if not main.blamed and main.fate is Fate.REFUSED:
-            template = "{servers} {refused} after {blame} had blocked an earlier one"
+            template = "{servers} {refused}{because}, and {blame} had blocked an earlier one"
         elif not main.blamed and _is_random(past, main):
             template = "{blame} and random loss stopped {messages}"
     reason = about_each(_reason(past, main)) if lines[1:] else _reason(past, main)

@@ -308,11 +308,12 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
         "{me} keeps failing to win, and each timeout starts a new <election> with a higher <term>"
     )
     fact = tell(past, template, *attempts(past, me)[:2], me=me)
-    missed = sum_up(then, roll_call) if roll_call else UNSAID
+    room = MOST_WORDS - word_count(fact)
+    missed = sum_up(then, roll_call, room - 2) if roll_call else UNSAID
     is_prevented = roll_call is not None and prevents_majority(roll_call.count, roll_call.lines)
     causes = timing_cause(past), tell(past, "last time, {missed}", missed=missed)
     if heartbeats := _blocked_heartbeats(then, me):
-        silence = sum_up(then, heartbeats, MOST_WORDS - word_count(fact) - 7)
+        silence = sum_up(then, heartbeats, room - 7)
         if not (is_prevented and {*silence.blamed} <= {*missed.blamed}):
             unheard = tell(
                 past, "it didn't hear from the <leader> <because> {silence}", silence=silence
@@ -330,7 +331,7 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
 def _blocked_heartbeats(past: RunPast, me: int) -> RollCall | None:
     """Return the roll call of a leader's heartbeats, if an action kept them from a candidate during this election.
 
-    A heartbeat with a stale term wouldn't end the election, so it counts only if the same action began the elections.
+    A heartbeat with a stale term wouldn't end the election, so it counts only if this silence began the elections.
     """
     began, term = past.last_change("role", me), past.host(me).server.current_term
     origin = {*first_timeout(past, me).blamed}
@@ -343,7 +344,7 @@ def _blocked_heartbeats(past: RunPast, me: int) -> RollCall | None:
             sent
             for sent in line.exchanges
             if sent.request and sent.blamed and sent.ended > began
-            if term_of(sent.request.message) >= term or origin & {*sent.blamed}
+            if term_of(sent.request.message) >= term or origin & {*line.blamed}
         ]
         if blocked:
             return RollCall((line_of(past, line.wording, blocked, decides=True),))

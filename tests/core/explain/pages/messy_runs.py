@@ -27,6 +27,23 @@ MANY_ATTEMPTS = (
 )
 """The third of C2's eleven attempts makes the second entry."""
 
+TWO_FAULTS = (
+    "cluster 3 seed=102 loss=20% duplication=30% reordering=30% answer_only_asked=on; timeout S1; until "
+    "leader; partition S1; request k1=1 to S1 from C1; run 729ms; heal; request k2=2 from C2; run 682ms; "
+    "partition S3; request k3=3 to S3 from C3; request k4=4 from C4; run 236ms; crash S1; request k5=5 "
+    "from C5; run 623ms"
+)
+"""A partition and a crash keep S2 from winning, which takes many words to say."""
+
+TWO_PARTITIONS = (
+    "cluster 5 seed=109 loss=5% duplication=20% reordering=30% no_op=off; timeout S1; until leader; crash"
+    " S1; request k1=1 from C1; run 455ms; restart S1; heal; request k2=2 from C2; run 668ms; heal; run "
+    "465ms; cut S5 -> S3; request k3=3 from C3; run 158ms; cut S5 -> S2; run 606ms; partition S2; request"
+    " k4=4 from C4; run 191ms; partition S2 S5; request k5=5 to S2 from C5; request k6=6 from C6; run "
+    "255ms"
+)
+"""One partition makes S1 time out, and the next one keeps blocking the leader's heartbeats."""
+
 
 def answer_in(past, title):
     (question,) = (it for it in all_questions(past.index, past.moment) if title in str(it.title))

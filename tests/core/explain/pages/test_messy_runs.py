@@ -2,7 +2,14 @@
 
 from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.events.outcomes import moment_headline
-from tests.core.explain.pages.messy_runs import MANY_ATTEMPTS, ONE_WAY_CUT, STALE_COPY, answer_in
+from tests.core.explain.pages.messy_runs import (
+    MANY_ATTEMPTS,
+    ONE_WAY_CUT,
+    STALE_COPY,
+    TWO_FAULTS,
+    TWO_PARTITIONS,
+    answer_in,
+)
 from tests.core.explain.pages.scripted_pasts import last_action, past_of
 
 LED = "cluster 3 seed=1 latency=10ms disk=0ms no_op=off; timeout S1; run 100ms"
@@ -108,3 +115,20 @@ def test_a_summary_blames_no_fault_for_a_random_loss():
     script = ONE_WAY_CUT.partition("; run 400ms")[0] + "; run 290ms"
     text = text_of(answer_in(past_of(script), "isn't x=1 committed"))
     assert "and random loss stopped the messages to S3" in text
+
+
+def test_a_stale_leader_is_not_said_to_repair_a_log():
+    script = STALE_COPY.replace("run 264ms", "run 20ms")
+    text = text_of(answer_in(past_of(script), "S3 missing Cy's booking (#3)"))
+    assert "S1's term (1) was stale" in text
+    assert "will retry" not in text
+
+
+def test_a_rising_term_keeps_a_cause_that_has_to_be_shortened():
+    past = past_of(TWO_FAULTS)
+    assert last_action(past, "crash") in answer_in(past, "S2's term keep rising").blamed
+
+
+def test_a_rising_term_blames_a_fault_that_has_taken_over_from_the_first():
+    past = past_of(TWO_PARTITIONS)
+    assert answer_in(past, "S1's term keep rising").blamed == (last_action(past, "partition"),)
