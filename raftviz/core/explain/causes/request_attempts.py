@@ -1,6 +1,6 @@
 """Find a client's request, each attempt to send it, and the log entries that leaders appended for it (§8)."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import islice, takewhile
 
 import attrs
@@ -75,7 +75,7 @@ def attempts_of(
     If the network duplicated a request, the copy that got furthest stands for the attempt. Given ``repeats``, the
     attempts end with the last of them, and always include those that led to the first two and the last two.
     """
-    appends = {appended.event for appended in entries_of(past, request)}
+    appends = {appended.event for appended in (*entries_of(past, request), *repeats)}
     needed = {past.record(it.event).cause for it in (*repeats[:2], *repeats[-2:])} - {-1}
     request = attrs.evolve(request, end=max(needed) + 1) if needed else request
     followed = [event for event, _ in _followed(past, request, "asked") if event not in needed]
@@ -103,6 +103,11 @@ def entries_of(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
         if entry and entry.command and entry.command.serial == request.command.serial:
             found.append(AppendedRequest(event, past.moment.branch[event].part, entry))
     return found
+
+
+def in_order(entries: Iterable[AppendedRequest]) -> list[AppendedRequest]:
+    """Return each of these entries once, oldest first."""
+    return sorted({it.event: it for it in entries}.values(), key=lambda it: it.event)
 
 
 def deletion_of(past: RunPast, appended: AppendedRequest) -> int:

@@ -7,12 +7,13 @@ from itertools import pairwise
 import attrs
 
 from raftviz.core.explain.causes.blames import blamed_by
-from raftviz.core.explain.causes.entry_facts import commit_event
+from raftviz.core.explain.causes.entry_facts import commit_event, creation
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.request_attempts import (
     AppendedRequest,
     SentRequest,
     entries_of,
+    in_order,
     request_at,
     request_with,
 )
@@ -39,7 +40,9 @@ from raftviz.core.reason_words.table import reason_title
 from raftviz.core.session.selection import PickedQuestion, QuestionKind
 from raftviz.core.sim.clients import client as clients
 from raftviz.core.sim.clients.client import Client
+from raftviz.core.sim.clients.confirmations import entries_with
 from raftviz.core.sim.events import Delivered
+from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import known_variants
 from raftviz.core.sim.repeats import skipped_with_compacted
 from raftviz.core.sim.server_settings import client_timeout_us
@@ -309,10 +312,18 @@ def _repeats(past: RunPast, request: SentRequest) -> list[AppendedRequest]:
     entries = entries_of(past, request)
     if not entries[1:]:
         return []
-    logs = (past.host(server).server.log for server in past.moment.servers)
-    kept = ([it for it in entries if log.term_at(it.entry.index) == it.entry.term] for log in logs)
-    most = max(kept, key=len)
-    return most if most[1:] else []
+
+    def kept_by(host: Host) -> list[AppendedRequest]:
+        return [it for it in entries if host.server.log.term_at(it.entry.index) == it.entry.term]
+
+    host = max(map(past.host, past.moment.servers), key=lambda host: len(kept_by(host)))
+    if not (kept := kept_by(host))[1:]:
+        return []
+    # ``entries`` omits the middle of a long series, where this log's first two can be.
+    for entry in entries_with(request.command, host)[:2]:
+        if (event := creation(past, entry.index, entry.term)) >= 0:
+            kept.append(AppendedRequest(event, past.record(event).part, entry))
+    return in_order(kept)
 
 
 def _repeat_title(past: RunPast, request: SentRequest) -> Phrase:

@@ -15,6 +15,7 @@ from raftviz.core.explain.causes.request_attempts import (
     attempts_of,
     deletion_of,
     entries_of,
+    in_order,
 )
 from raftviz.core.explain.findings.copies import is_duplicated
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence, WhyStep
@@ -72,7 +73,7 @@ class RequestCourse:
         """If ``repeats`` are given, follow only the attempts up to the last of these entries."""
         self.past, self.request = past, request
         self.attempts = attempts_of(past, request, repeats)
-        self.entries = entries_of(past, request)
+        self.entries = in_order([*entries_of(past, request), *repeats])
         # The next attempt can be missing from ``attempts``, which leaves out the middle of a long series.
         retries = [past.first_after(("asked", request.client), it.sent) for it in self.attempts]
         ends = [retry if 0 <= retry < request.end else request.done for retry in retries]

@@ -132,3 +132,18 @@ def test_a_rising_term_keeps_a_cause_that_has_to_be_shortened():
 def test_a_rising_term_blames_a_fault_that_has_taken_over_from_the_first():
     past = past_of(TWO_PARTITIONS)
     assert answer_in(past, "S1's term keep rising").blamed == (last_action(past, "partition"),)
+
+
+def test_a_long_series_of_repeats_is_told_from_the_first_two_entries_of_its_log():
+    script = (
+        "cluster 3 seed=209 loss=5% duplication=30% reordering=30%; timeout S1; until leader; "
+        "cut S1 -> S2; request k1=1 from C1; run 357ms; partition S1; request k2=2 to S1 from C2; "
+        "run 228ms; cut S2 -> S3; request k3=3 from C3; run 253ms; cut S3 -> S1; request k4=4 from C4; "
+        "run 279ms; request k5=5 from C5; run 539ms; crash S1; request k6=6 from C6; run 621ms; "
+        "restart S1; request k7=7 from C7; run 385ms"
+    )
+    past = past_of(script)
+    first, second, *_ = (it.index for it in past.host(3).server.log if it.text == "k2=2")
+    answer = answer_in(past, "C2's request in the log")
+    assert str(answer.sentences[0].text).endswith(f"as entry {second}.")
+    assert any(f"S3: appended as #{first}" in step for step in steps_of(answer))
