@@ -191,7 +191,7 @@ def copies_of(past: RunPast, flight: Flight) -> list[Flight]:
         return [flight]
     later = past.index.facts.forwards(("duplicated", flight.cause), 0, past.moment.count)
     flights = *past.record(flight.cause).flights, *(_as_sent(past, copy) for _, copy in later)
-    return [other for other in flights if is_same_sending(other, flight)]
+    return [other for other in flights if is_same_sending(other, flight)] or [flight]
 
 
 def unsent_exchange(

@@ -4,7 +4,7 @@ import attrs
 
 from raftviz.core.changes.change import SAVES, Change
 from raftviz.core.changes.change import ChangeKind as Kind
-from raftviz.core.changes.detection import UNSEEN, kinds_of
+from raftviz.core.changes.detection import UNSEEN
 from raftviz.core.explain.event_words import change_words as words
 from raftviz.core.explain.event_words import count_text
 from raftviz.core.explain.event_words.bug_text import reasons_with_values
@@ -12,7 +12,7 @@ from raftviz.core.explain.event_words.change_words import WORDINGS, Wording
 from raftviz.core.explain.event_words.clauses import EventClause, Voice
 from raftviz.core.explain.event_words.entry_words import distinct_entries_words, quoted_command
 from raftviz.core.explain.event_words.read_text import local_read_risk
-from raftviz.core.explain.findings.copies import is_duplicated, is_repeat, known_entries
+from raftviz.core.explain.findings.copies import is_duplicated, is_repeat, is_retry, known_entries
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.explain.findings.member_changes import change_between, members_after
 from raftviz.core.explain.findings.receipts import is_seat_count, receipt_words, ticket_holder
@@ -249,10 +249,10 @@ class ChangeText:
             case Kind.APPEND if is_repeat(change):
                 if is_duplicated(moment.branch, change.number):
                     return words.DUPLICATED_APPEND, {}
+                if is_retry(moment.branch, change.record.cause):
+                    return words.RETRIED_APPEND, {}
                 # A retry can overtake the first attempt, which then makes the second entry.
-                sent = change.record.cause
-                is_retry = sent >= 0 and Kind.RETRY in kinds_of(moment.branch[sent])
-                return words.RETRIED_APPEND if is_retry else words.REPEATED_APPEND, {}
+                return words.REPEATED_APPEND, {}
             case Kind.APPEND if len(change.entries) == 1 and (
                 new := change.entries[0].configuration
             ):

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from raftviz.core.changes.change import Change
+from raftviz.core.changes.change import Change, ChangeKind
+from raftviz.core.changes.detection import kinds_of
 from raftviz.core.explain.findings.guarantees import guarantees_hold
 from raftviz.core.properties.commit_terms import covering_term, must_keep
 from raftviz.core.session.milestones import MilestoneKind
@@ -84,10 +85,15 @@ def is_duplicated(branch: Branch, number: int) -> bool:
     )
 
 
+def is_retry(branch: Branch, sent: int) -> bool:
+    """Return whether the records show that a client sent its request again in an event, which may be -1."""
+    return sent >= 0 and ChangeKind.RETRY in kinds_of(branch[sent])
+
+
 def is_same_sending(flight: Flight, other: Flight) -> bool:
     """Return whether two messages are the same one, or one is the network's duplicate of the other."""
-    is_alike = flight.message is other.message and flight.target == other.target
-    return is_alike and flight.cause == other.cause
+    is_alike = flight.cause == other.cause and flight.target == other.target
+    return is_alike and flight.message == other.message
 
 
 def known_entries(record: Record) -> tuple[Entry, ...]:

@@ -26,7 +26,8 @@ Exchange
 Roll call
     One line for each server, with the fate of its exchange. S2's line decides: it explains the win.
 Attempt
-    One election or pre-vote of a candidate, or one sending of a client's request. A retry is a new attempt.
+    One election or pre-vote of a candidate, or one sending of a client's request. A retry is a new attempt,
+    but the network's duplicate of a request isn't.
 Fragment
     The finished words for a part of a sentence, with the events that they describe.
 Changed rule

@@ -17,7 +17,7 @@ from raftviz.core.explain.causes.request_attempts import (
     request_at,
     request_with,
 )
-from raftviz.core.explain.findings.copies import is_duplicated
+from raftviz.core.explain.findings.copies import is_duplicated, is_retry
 from raftviz.core.explain.findings.receipts import Receipt, receipt_in, result_words
 from raftviz.core.explain.pages.answer import (
     QuestionGroup,
@@ -369,12 +369,12 @@ def _repeat_answer(course: RequestCourse, copies: list[AppendedRequest]) -> WhyA
 
 def _repeat_causes(course: RequestCourse, copies: list[AppendedRequest]) -> list[RequestFinding]:
     """Say whether the network or a retry caused the repeats. If both did, tell the first repeat of each kind."""
-    past, findings, delays = course.past, dict[str, RequestFinding](), []
+    past, findings, delays = course.past, dict[str, RequestFinding](), list[RequestFinding]()
     for earlier, repeat in pairwise(copies):
         sendings = sorted(past.record(it.event).cause for it in (earlier, repeat))
         if is_duplicated(past.moment.branch, repeat.event):
             template = "The network duplicated {client}'s {request}, so {server} appended it again as {index:entry}."
-        elif sendings[0] < 0:
+        elif not is_retry(past.moment.branch, sendings[1]):
             template = "{server} appended the {request} again as {index:entry}, but the recording doesn't show why."
         else:
             template = "{client} didn't get a result and retried, so {server} appended a duplicate as {index:entry}."

@@ -4,6 +4,7 @@ import attrs
 
 from raftviz.core.explain.causes import entry_facts as facts
 from raftviz.core.explain.causes.blames import blamed_by, cause_words
+from raftviz.core.explain.causes.fates import Fate
 from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.causes.setting_causes import effective_bugs
 from raftviz.core.explain.event_words.bug_text import bug_words
@@ -11,7 +12,13 @@ from raftviz.core.explain.pages.answer import RollCall, WhyAnswer, WhySentence
 from raftviz.core.explain.pages.answer_form import MOST_SENTENCES, MOST_WORDS
 from raftviz.core.explain.pages.election_words import word_count
 from raftviz.core.explain.pages.entry_questions import entry_name
-from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, only_blamed, sum_up
+from raftviz.core.explain.pages.roll_words import (
+    ExchangeLine,
+    WhyFragment,
+    is_denied_by,
+    line_of,
+    sum_up,
+)
 from raftviz.core.session.selection import PickedQuestion
 from raftviz.core.sim.host import Host
 from raftviz.core.sim.moment_counts import hides_rules
@@ -88,7 +95,7 @@ class EntryPage:
         If it ``blames``, the summary tells what actions stopped instead of what became of the last requests.
         """
         roll_call = (
-            only_blamed(then, self.roll_call) if self.roll_call and blames else self.roll_call
+            _only_blamed(then, self.roll_call) if self.roll_call and blames else self.roll_call
         )
         room = (
             MOST_WORDS
@@ -125,6 +132,40 @@ class EntryPage:
             blamed=blamed_by(part.blamed for part in parts),
             what_follows=NOTHING_SAID if self.past.is_over else self.what_follows,
         )
+
+
+def _only_blamed(past: RunPast, roll_call: RollCall) -> RollCall:
+    """Return a roll call for a summary of what actions stopped, whatever became of later requests.
+
+    If one action alone stopped enough requests to prevent the majority, the others are left out.
+    """
+    lines = [
+        line
+        for line in roll_call.lines
+        if isinstance(line, ExchangeLine) and line.decides and line.blamed
+        if line.fate is not Fate.NEVER_SENT and not line.exchanges[0].agrees
+    ]
+    actions = blamed_by(line.blamed for line in lines)
+    for action in actions:
+        if is_denied_by(roll_call.count, own := [it for it in lines if action in it.blamed]):
+            actions, lines = (action,), own
+            roll_call = attrs.evolve(roll_call, lines=tuple(own))
+            break
+    stopped = {
+        line.server: [it for it in line.exchanges if not {*actions}.isdisjoint(it.blamed)]
+        for line in lines
+    }
+    is_partial = any(line.exchanges[0] not in stopped[line.server] for line in lines)
+    retold = {
+        line.server: line_of(
+            past,
+            attrs.evolve(line.wording, is_partial=is_partial),
+            stopped[line.server],
+            decides=True,
+        )
+        for line in lines
+    }
+    return attrs.evolve(roll_call, lines=tuple(retold.get(it.server, it) for it in roll_call.lines))
 
 
 def next_heartbeat(past: RunPast, leader: Host) -> str:

@@ -181,40 +181,6 @@ def _cause(past: RunPast, exchanges: Sequence[Exchange]) -> Phrase:
     return past.say(template, own=own, leader=main.sender, blame=blame)
 
 
-def only_blamed(past: RunPast, roll_call: RollCall) -> RollCall:
-    """Return a roll call for a summary of what actions stopped, whatever became of later requests.
-
-    If one action alone stopped enough requests to prevent the majority, the others are left out.
-    """
-    lines = [
-        line
-        for line in roll_call.lines
-        if isinstance(line, ExchangeLine) and line.decides and line.blamed
-        if line.fate is not Fate.NEVER_SENT and not line.exchanges[0].agrees
-    ]
-    actions = blamed_by(line.blamed for line in lines)
-    for action in actions:
-        if is_denied_by(roll_call.count, own := [it for it in lines if action in it.blamed]):
-            actions, lines = (action,), own
-            roll_call = attrs.evolve(roll_call, lines=tuple(own))
-            break
-    stopped = {
-        line.server: [it for it in line.exchanges if not {*actions}.isdisjoint(it.blamed)]
-        for line in lines
-    }
-    is_partial = any(line.exchanges[0] not in stopped[line.server] for line in lines)
-    retold = {
-        line.server: line_of(
-            past,
-            attrs.evolve(line.wording, is_partial=is_partial),
-            stopped[line.server],
-            decides=True,
-        )
-        for line in lines
-    }
-    return attrs.evolve(roll_call, lines=tuple(retold.get(it.server, it) for it in roll_call.lines))
-
-
 def own_line(
     past: RunPast, wording: RollWording, server: int, *, is_counted: bool, count: QuorumCount
 ) -> RollLine:

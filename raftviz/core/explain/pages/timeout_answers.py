@@ -11,7 +11,7 @@ from raftviz.core.explain.causes.past import RunPast
 from raftviz.core.explain.pages.answer import RollCall, WhyAnswer
 from raftviz.core.explain.pages.election_words import UNSAID, changed_rule, page, tell
 from raftviz.core.explain.pages.roll_calls import election_roll_call, heartbeat_roll_call
-from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, sum_up
+from raftviz.core.explain.pages.roll_words import ExchangeLine, WhyFragment, line_of, sum_up
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.actions.cluster import ChangeMembers
 from raftviz.core.sim.actions.targets import leader_of
@@ -19,7 +19,7 @@ from raftviz.core.sim.events import ActionPerformed, TimedOut
 from raftviz.core.sim.units import NEVER, duration_words
 from raftviz.raft import reasons as why
 from raftviz.raft.extensions import reasons as extensions
-from raftviz.raft.messages import AppendEntriesRequest
+from raftviz.raft.messages import AppendEntriesRequest, term_of
 from raftviz.raft.sentences import NOTHING_SAID, Phrase, split_reason
 from raftviz.raft.server import Follower
 
@@ -162,6 +162,29 @@ def first_timeout(past: RunPast, server: int) -> WhyFragment:
         rivals = past.index.facts.last(("Candidate", 1), first)
         template = template if rivals else "{me} was the first to start an <election>"
     return tell(past, template, first, me=server, cause=cause)
+
+
+def blocked_heartbeats(past: RunPast, me: int) -> RollCall | None:
+    """Return the roll call of a leader's heartbeats, if an action kept them from a candidate during this election.
+
+    A heartbeat with a stale term wouldn't end the election, so it counts only if this silence began the elections.
+    """
+    began, term = past.last_change("role", me), past.host(me).server.current_term
+    origin = {*first_timeout(past, me).blamed}
+    for leader in sorted(past.moment.servers, key=past.leader_since, reverse=True):
+        if leader == me or past.leader_since(leader) < 0:
+            continue
+        (line,) = heartbeat_roll_call(past, leader, me).lines
+        assert isinstance(line, ExchangeLine)
+        blocked = [
+            sent
+            for sent in line.exchanges
+            if sent.request and sent.blamed and sent.ended > began
+            if term_of(sent.request.message) >= term or origin & {*line.blamed}
+        ]
+        if blocked:
+            return RollCall((line_of(past, line.wording, blocked, decides=True),))
+    return None
 
 
 def timed_out(past: RunPast, event: int) -> WhyAnswer:

@@ -24,7 +24,6 @@ from raftviz.core.explain.pages.election_words import (
 from raftviz.core.explain.pages.leader_answers import leaders
 from raftviz.core.explain.pages.roll_calls import (
     election_roll_call,
-    heartbeat_roll_call,
     without_idle_causes,
 )
 from raftviz.core.explain.pages.roll_words import (
@@ -36,7 +35,12 @@ from raftviz.core.explain.pages.roll_words import (
     prevents_majority,
     sum_up,
 )
-from raftviz.core.explain.pages.timeout_answers import attempts, first_timeout, next_timeout
+from raftviz.core.explain.pages.timeout_answers import (
+    attempts,
+    blocked_heartbeats,
+    first_timeout,
+    next_timeout,
+)
 from raftviz.core.reason_words.table import reason_title
 from raftviz.core.sim.events import Delivered
 from raftviz.core.sim.fault_reasons import APPOINTED
@@ -312,7 +316,7 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
     missed = sum_up(then, roll_call, room - 2) if roll_call else UNSAID
     is_prevented = roll_call is not None and prevents_majority(roll_call.count, roll_call.lines)
     causes = timing_cause(past), tell(past, "last time, {missed}", missed=missed)
-    if heartbeats := _blocked_heartbeats(then, me):
+    if heartbeats := blocked_heartbeats(then, me):
         silence = sum_up(then, heartbeats, room - 7)
         if not (is_prevented and {*silence.blamed} <= {*missed.blamed}):
             unheard = tell(
@@ -326,29 +330,6 @@ def rising_term(past: RunPast, me: int) -> WhyAnswer:
         roll_call=roll_call,
         what_follows=next_timeout(past, me),
     )
-
-
-def _blocked_heartbeats(past: RunPast, me: int) -> RollCall | None:
-    """Return the roll call of a leader's heartbeats, if an action kept them from a candidate during this election.
-
-    A heartbeat with a stale term wouldn't end the election, so it counts only if this silence began the elections.
-    """
-    began, term = past.last_change("role", me), past.host(me).server.current_term
-    origin = {*first_timeout(past, me).blamed}
-    for leader in sorted(past.moment.servers, key=past.leader_since, reverse=True):
-        if leader == me or past.leader_since(leader) < 0:
-            continue
-        (line,) = heartbeat_roll_call(past, leader, me).lines
-        assert isinstance(line, ExchangeLine)
-        blocked = [
-            sent
-            for sent in line.exchanges
-            if sent.request and sent.blamed and sent.ended > began
-            if term_of(sent.request.message) >= term or origin & {*line.blamed}
-        ]
-        if blocked:
-            return RollCall((line_of(past, line.wording, blocked, decides=True),))
-    return None
 
 
 def no_leader(past: RunPast) -> WhyAnswer:
