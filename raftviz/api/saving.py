@@ -67,6 +67,8 @@ def save(
     except (OSError, ValueError) as error:  # ValueError: the name is not valid
         reason = error.strerror if isinstance(error, OSError) else None
         raise Error(f"can't write {path}: {reason or error}") from None
+    if kind is not OutputKind.SESSION and (notice := session.history.export_notice):
+        warnings.warn(notice, stacklevel=3)
 
 
 def _time_options(

@@ -310,15 +310,22 @@ def _export_run(source: RunSource, options: _ExportOptions, file: OutputFile) ->
         elif options.is_picture:
             length = _save_picture(source, options, path)
         elif not options.is_page:
-            length = _save_animation(source.session(), options, path)
+            length = _save_animation(_exported(source), options, path)
         elif source.kind in LESSONS and not options.has_range:
             own_title, runs = source.lesson.shared_steps()
             _save_page(runs, options.title or own_title, path)
         else:
-            shared = _run(source.session(), options.from_ms, options.to_ms, options.choices_ms)
+            shared = _run(_exported(source), options.from_ms, options.to_ms, options.choices_ms)
             _save_page([shared], options.title or shared.title, path)
         written = path.stat().st_size
     print_saved(file, f"Saved {file.path}: {length}{written:,} bytes.")
+
+
+def _exported(source: RunSource) -> "Session":
+    session = source.session()
+    if notice := session.history.export_notice:
+        print_warning(notice)
+    return session
 
 
 def _export_homework(assignment: "Assignment", plan: Path, file: OutputFile) -> None:
@@ -409,7 +416,7 @@ def _save_diagram(source: RunSource, options: _ExportOptions, out: Path) -> None
     from raftviz.ui.screenshot import go_to
     from raftviz.ui.teaching.export.diagram_picture import SHOWS_ONLY_END, period_sheet
 
-    session, from_us = source.session(), ms(options.from_ms or 0)
+    session, from_us = _exported(source), ms(options.from_ms or 0)
     if options.to_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
         go_to(session, options.to_ms)
     if from_us > session.time_us:
@@ -432,7 +439,7 @@ def _save_picture(source: RunSource, options: _ExportOptions, out: Path) -> str:
         pages = [page.without_ring for page in pages] if options.logs_only else pages
         _paint(StopsExport(pages, out, THEMES[options.theme], title, options.size or PAGE_SIZE))
         return f"{counted(len(pages), 'page')}, "
-    session = source.session()
+    session = _exported(source)
     if options.at_ms is not None or source.kind not in LESSONS:  # A step or a slide is at its end.
         go_to(session, options.at_ms)
     page = shown_page(session)

@@ -56,4 +56,6 @@ def trace(
     with output.writing(file) as path:
         writer = Export(outcome.history, outcome.title, path, form, is_marked=True)
         run_with_progress("Writing", writer)
+    if notice := outcome.history.export_notice:
+        output.print_warning(notice)
     output.print_saved(file, f"Wrote {counted(writer.event_count, 'event')} to {out}.")

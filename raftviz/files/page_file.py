@@ -177,9 +177,9 @@ class RunsOpening:
     """A sentence that says why the events are not those that the text describes, or an empty text."""
 
     def __init__(
-        self, name: str, runs: Sequence[tuple[str, list[int]]] = (), *, keeps_times: bool = False
+        self, name: str, runs: Sequence[tuple[str, list[int]]] = (), *, is_for_class: bool = False
     ) -> None:
-        self.name, self._runs, self._keeps_times = name, runs, keeps_times
+        self.name, self._runs, self._is_for_class = name, runs, is_for_class
         self._opening: SessionLoader | RecordingOpening | None = None
 
     @property
@@ -194,9 +194,9 @@ class RunsOpening:
             if not shown and len(text) > MAX_SIZE:
                 raise UnreadableError(f"{self.name}: the run is too large")
             self._opening = (
-                RecordingOpening(self.name, text, keeps_times=self._keeps_times)
+                RecordingOpening(self.name, text, keeps_times=self._is_for_class)
                 if shown
-                else SessionLoader(text)
+                else SessionLoader(text, is_for_class=self._is_for_class)
             )
             try:
                 yield from self._opening.working()

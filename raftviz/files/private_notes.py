@@ -20,8 +20,8 @@ def without_notes(lines: Iterable[str], *, is_recording: bool) -> Iterator[str]:
 def _scenario_lines(lines: list[str]) -> Iterator[str]:
     found = (TEXT_LINE.fullmatch(line) for line in lines)
     notes = {number for number, text in enumerate(found, 1) if text and text["note"]}
-    # The parser decides, because the “note” lines of an old file can be captions.
-    statements = parse_scenario("\n".join(lines)).statements if notes else ()
+    # The parser decides, because the “note” lines of an old scenario in a plan can be captions.
+    statements = parse_scenario("\n".join(lines), is_for_class=True).statements if notes else ()
     has_note = {
         placed.line: bool(placed.statement.note)
         for placed in statements

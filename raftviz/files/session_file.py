@@ -41,8 +41,8 @@ class SessionLoader:
     False.
     """
 
-    def __init__(self, text: str) -> None:
-        self.text = text
+    def __init__(self, text: str, *, is_for_class: bool = False) -> None:
+        self.text, self._is_for_class = text, is_for_class
         self.progress = 0.0
         """How much of the session is already open, from 0 to 1."""
         self.notice = ""
@@ -53,7 +53,7 @@ class SessionLoader:
 
     def working(self) -> Generator[None, None, None]:
         """Open the session in steps of a few milliseconds. Raises ScriptError for invalid text."""
-        reader = ScenarioParser(self.text)
+        reader = ScenarioParser(self.text, is_for_class=self._is_for_class)
         for _ in reader.reading():
             yield
         self.has_cursor = reader.scenario.look is not None

@@ -47,11 +47,11 @@ CHAPTERS = """cluster 3 seed=1
 timeout S1
 run 60ms
 bookmark "A leader"
-note S1 leads.
+caption S1 leads.
 run 10ms
 crash S1
 bookmark "A crash"
-note S1 is down.
+caption S1 is down.
 run 10ms
 """
 

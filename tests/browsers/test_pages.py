@@ -468,7 +468,7 @@ def test_readers_mark_several_servers_and_then_answer(browser, tmp_path):
 def test_texts_stay_texts(browser, tmp_path):
     text = "</script><img src=x onerror=document.title=1><!-- $data"
     session = session_of(
-        f'cluster 3\nbranch "main"\nnote {text}\ntimeout S1\nat 50ms request "<b>=</b>"\nbookmark "<i>"\nnote {text}\nat 90ms'
+        f'cluster 3\nbranch "main"\ncaption {text}\ntimeout S1\nat 50ms request "<b>=</b>"\nbookmark "<i>"\ncaption {text}\nat 90ms'
     )
     shared = attrs.evolve(
         whole(session), title=text, passages=(f"[a](javascript:alert(1)) ![b](b.png) {text}",)

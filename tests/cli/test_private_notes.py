@@ -14,6 +14,7 @@ from textwrap import indent
 import pypdfium2
 import pytest
 
+from raftviz.compat.scenario_notes import PRIVATE_NOTES
 from raftviz.files.output_file import OutputKind
 from raftviz.system.packed_files import pack_base64
 from raftviz.teaching.homework.assignment import read_assignment
@@ -38,6 +39,8 @@ at 60ms
 end
 """
 OLD_RUN = re.sub(r"caption .*\n", "", RUN).replace("raft 2", "raft 1")
+TYPED_RUN = re.sub(r"(?m)^(look .*|end)\n", "", OLD_RUN)
+RUNS = "run.raft", "old.raft", "typed.raft", "run.jsonl"
 
 QUESTION = "```{predict} Is there a leader?\n- [x] Yes\n- [ ] No\n```\n"
 
@@ -85,6 +88,7 @@ HOMEWORK = (
 INPUTS = {
     "run.raft": RUN,
     "old.raft": OLD_RUN,
+    "typed.raft": TYPED_RUN,
     "mine.md": LESSON,
     "class.plan.md": CLASS,
     "page.plan.md": HOMEWORK,
@@ -96,12 +100,10 @@ INPUTS = {
 
 EXPORTS = {
     OutputKind.EVENT_LIST: ["run run.raft --trace out.txt"],
-    OutputKind.RECORDING: [
-        f"trace {run} out.jsonl" for run in ("run.raft", "old.raft", "run.jsonl")
-    ],
+    OutputKind.RECORDING: [f"trace {run} out.jsonl" for run in RUNS],
     OutputKind.SHIVIZ: ["trace run.raft out.shiviz"],
     OutputKind.PAGE: [
-        *(f"export {source} out.html" for source in ("run.raft", "old.raft", "run.jsonl")),
+        *(f"export {run} out.html" for run in RUNS),
         "export class.plan.md out.html",
         "export mine.md out.html",
     ],
@@ -209,6 +211,15 @@ def test_the_teachers_handout_has_the_notes_of_a_slides_run():
 def test_an_export_names_the_slides_whose_notes_used_to_be_shown():
     output = raftviz("export", "class.plan.md", "out.html").output
     assert ("“old”" in output, "“run”" in output) == (True, False)
+
+
+@pytest.mark.parametrize(
+    "command", ["export {} out.html", "export {} out.svg", "trace {} out.jsonl"]
+)
+def test_an_export_says_how_to_show_notes_that_used_to_be_shown(command):
+    for run in ("typed.raft", "run.raft"):
+        output = raftviz(*command.format(run).split()).output
+        assert (PRIVATE_NOTES in output) == (run == "typed.raft")
 
 
 def test_the_students_copy_is_the_same_version_of_the_assignment():

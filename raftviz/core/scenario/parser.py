@@ -14,7 +14,7 @@ from collections.abc import Iterator
 
 import attrs
 
-from raftviz.compat.scenario_notes import with_caption
+from raftviz.compat.scenario_notes import export_notice, with_caption
 from raftviz.core.scenario import syntax_tree
 from raftviz.core.scenario.action_grammar import read_act
 from raftviz.core.scenario.site_grammar import distance_warning
@@ -47,9 +47,9 @@ _FULL_CLUSTER = re.compile(
 )
 
 
-def parse_scenario(text: str) -> syntax_tree.Scenario:
+def parse_scenario(text: str, *, is_for_class: bool = False) -> syntax_tree.Scenario:
     """Parse a scenario. Raises ScriptError with the position of the first error."""
-    reader = ScenarioParser(text)
+    reader = ScenarioParser(text, is_for_class=is_for_class)
     for _ in reader.reading():
         pass
     return reader.scenario
@@ -84,8 +84,11 @@ class ScenarioParser:
 
     scenario: syntax_tree.Scenario
 
-    def __init__(self, text: str, draft: ScenarioDraft | None = None) -> None:
-        self._text = text
+    def __init__(
+        self, text: str, draft: ScenarioDraft | None = None, *, is_for_class: bool = False
+    ) -> None:
+        """``is_for_class`` says that a plan or a lesson contains the scenario, or links to it."""
+        self._text, self._is_for_class = text, is_for_class
         self._draft = draft or ScenarioDraft()
         self._versioned = draft is not None
         # Only sessions that raftviz has saved contain traces. Their commands must not change. Otherwise,
@@ -161,10 +164,11 @@ class ScenarioParser:
                     message = f"unknown branch “{branch}”"
                     hint = did_you_mean(branch, draft.branches)
                     raise ScriptError(message + hint, draft.look.line, 1)
-        statements = draft.statements
+        statements, notice = draft.statements, ""
         if draft.version == 1:
-            has_look = draft.look is not None
-            statements = [with_caption(placed, has_look=has_look) for placed in statements]
+            is_for_class = self._is_for_class and draft.look is None
+            statements = [with_caption(placed, is_for_class=is_for_class) for placed in statements]
+            notice = "" if draft.look else export_notice(statements)
         self.scenario = syntax_tree.Scenario(
             draft.settings,
             tuple(statements),
@@ -172,6 +176,7 @@ class ScenarioParser:
             draft.look,
             variants_in(self._text),
             tuple(draft.warnings),
+            notice,
         )
 
     # Parse lines that describe the file and the cluster

@@ -473,6 +473,7 @@ def _history_of(scenario: syntax_tree.Scenario) -> History:
     history = new_history(scenario.settings)
     history.hidden_variants = scenario.hidden_variants
     history.is_bug_hunt = bool(scenario.hidden_variants)
+    history.export_notice = scenario.export_notice
     return history
 
 

@@ -172,6 +172,8 @@ class Scenario:
     look: SavedCursor | None = None
     hidden_variants: frozenset[str] = frozenset()
     warnings: tuple[ScenarioWarning, ...] = ()
+    export_notice: str = ""
+    """See ``History.export_notice``."""
 
     @property
     def events(self) -> int:

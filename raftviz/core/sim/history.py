@@ -542,6 +542,8 @@ class History:
         """Whether a student will decide again. Then a new wrong decision does not say what Raft would do."""
         self.has_audience = False
         """Whether other people see the window, so that it can't show private notes."""
+        self.export_notice = ""
+        """What the user should know about each export of this run, if anything."""
         self._own_rules: Mapping[str, Callable[..., Any]] = {}
         self.client_plan = ClientPlan()
         self.planned_servers = 0

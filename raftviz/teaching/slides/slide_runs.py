@@ -424,7 +424,7 @@ def _opening(
             return Session.of_settings(Settings())
         if not runs:
             raise moment.error("a moment needs either a “scenario: NAME” line or a “{session}”")
-        opening = page_file.RunsOpening(name or "this slide's run", runs[:2], keeps_times=True)
+        opening = page_file.RunsOpening(name or "this slide's run", runs[:2], is_for_class=True)
         yield from opening.working()
     except scenario_files.UnreadableError as error:
         raise moment.error(str(error), at) from error

@@ -163,12 +163,13 @@ def is_study_line(source: str) -> bool:
     return any(word in STUDY_WORDS for word in keyword(source).split()[:1])
 
 
-def read_study(text: str) -> SliderStudy:
+def read_study(text: str, *, is_for_class: bool = False) -> SliderStudy:
     """Read a study. A plain scenario is a study without sliders. Raises ScriptError."""
     lines = text.splitlines()
     own = {number: source for number, source in enumerate(lines, 1) if is_study_line(source)}
     rest = ("" if number in own else source for number, source in enumerate(lines, 1))
-    return with_lines(SliderStudy(parse_scenario("\n".join(rest))), own.items())
+    scenario = parse_scenario("\n".join(rest), is_for_class=is_for_class)
+    return with_lines(SliderStudy(scenario), own.items())
 
 
 def with_lines(study: SliderStudy, lines: Iterable[tuple[int, str]]) -> SliderStudy:

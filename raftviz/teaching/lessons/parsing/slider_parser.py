@@ -42,7 +42,7 @@ def _study(directive: Directive) -> studies.SliderStudy:
         )
     # The empty lines give each statement its line number in the lesson's file.
     head = "" if "raft" in first_words else "raft 1"
-    return studies.read_study(head + "\n" * directive.line + directive.text)
+    return studies.read_study(head + "\n" * directive.line + directive.text, is_for_class=True)
 
 
 def check_after_sliders(blocks: Sequence[Block]) -> None:

@@ -438,7 +438,8 @@ class DocumentController(QObject):
                 self._update_modified()
             if session.is_real_cluster and is_complete:
                 self._recording = saved
-            self._controller.show_saved_file(path, ONLY_LATEST_EVENTS if is_shortened else "")
+            notice = "" if keeps_notes else session.history.export_notice
+            self._controller.show_saved_file(path, ONLY_LATEST_EVENTS if is_shortened else notice)
             then()
 
         self._context.run_task(
@@ -459,7 +460,8 @@ class DocumentController(QObject):
 
         def done() -> None:
             QGuiApplication.clipboard().setText(filed.written_for_others)
-            self._controller.show_status("Copied the run to the clipboard.")
+            notice = filed.session.history.export_notice
+            self._controller.show_status(f"Copied the run to the clipboard. {notice}".rstrip())
 
         self._create_text(
             done,

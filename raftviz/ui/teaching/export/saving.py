@@ -117,8 +117,9 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
     from raftviz.ui.teaching.export.page import PageExport  # noqa: PLC0415 - pictures do not need it
 
     def save(path: Path) -> None:
-        export = PageExport(title, runs, path)
-        run_export(context, "page", export, lambda: context.controller.show_saved_file(path))
+        export, show = PageExport(title, runs, path), context.controller.show_saved_file
+        notices = {stretch.history.export_notice for run in runs for stretch in run.stretches}
+        run_export(context, "page", export, lambda: show(path, "".join(notices)))
 
     def ask() -> None:
         name = f"{file_name_for(title)}.html"
@@ -136,7 +137,8 @@ def save_page(context: AppContext, title: str, runs: Sequence[SharedRun]) -> Non
 def save_painted(context: AppContext, noun: str, export: PaintingExport, path: Path) -> None:
     """Run an export. Then show the name of the saved file, and a warning if a font is missing."""
     show = context.controller.show_saved_file
-    run_export(context, noun, export, lambda: show(path, export.font_warning))
+    notice = context.controller.session.history.export_notice
+    run_export(context, noun, export, lambda: show(path, export.font_warning or notice))
 
 
 def run_export(context: AppContext, noun: str, export: Work, done: Callable[[], object]) -> None:

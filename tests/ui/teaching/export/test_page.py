@@ -54,7 +54,7 @@ at 600ms request late=2
 bookmark "afterwards"
 at 700ms
 branch "other" from "before the crash"
-note a private note
+caption Another way
 at 160ms
 """
 
@@ -92,7 +92,7 @@ class TestContents:
         ]
 
     @pytest.mark.long
-    @pytest.mark.parametrize("secret", ["late=2", "afterwards", "a private note"])
+    @pytest.mark.parametrize("secret", ["late=2", "afterwards", "Another way"])
     def test_a_part_contains_no_later_events_and_no_other_branches(self, out, secret):
         assert secret in everything_in(write_page(out, whole(crash())))
         assert secret not in everything_in(write_page(out, whole(crash(), 0, ms(500))))

@@ -5,6 +5,7 @@ from pathlib import Path
 import attrs
 import pytest
 
+from raftviz.compat.scenario_notes import PRIVATE_NOTES
 from raftviz.core.recordings.writer import recording_lines
 from raftviz.core.scenario.parser import parse_scenario
 from raftviz.core.session import edits
@@ -21,10 +22,12 @@ from raftviz.ui.base.widgets.dialog import ConfirmDialog
 from raftviz.ui.panels.history.branch_controller import BranchController
 from raftviz.ui.panels.history.rows import mark_rows
 from raftviz.ui.panels.selection.model import inspect
+from raftviz.ui.teaching.export.saving import save_page
 from raftviz.ui.teaching.lessons.control.controller import LessonController
 from raftviz.ui.teaching.slides.console import note_of
 from tests.files.session_files import written
 from tests.teaching.slides.played_stories import kept_text, story_of
+from tests.ui.base.files.file_dialogs import choose_file
 from tests.ui.teaching.export.pages import everything_in, session_of, whole, write_page
 from tests.ui.teaching.slides.class_window import one_screen, person, press
 from tests.ui.user import SharedWindow
@@ -38,7 +41,7 @@ SECRET = "Wake up the last row"
 SCENARIO = """cluster 3 seed=1
 timeout S1
 at 50ms bookmark "elected"
-note The author explains
+caption The author explains
 at 100ms crash S2
 bookmark caption
 note The story goes on
@@ -105,6 +108,20 @@ def test_going_to_a_bookmark_doesnt_announce_its_typed_note(shared_window: Share
     person.window.context.get(BranchController).go_to(person.session.bookmarks[-1])
     assert "mine" in person.status
     assert SECRET not in person.status
+
+
+@pytest.mark.parametrize("name", ["out.html", "out.jsonl"])
+def test_an_export_says_how_to_show_notes_that_used_to_be_shown(
+    person, qtbot, tmp_path: Path, name: str
+) -> None:
+    session, files = session_of(SCENARIO.replace("caption The", "note The")), person.window.filing
+    person.window.controller.open(session)
+    if name == "out.html":
+        save_page(person.window.context, "A run", [whole(session)])
+        choose_file(person, tmp_path / name)
+    else:
+        files.write_recording(tmp_path / name)
+    qtbot.waitUntil(lambda: PRIVATE_NOTES in person.status)
 
 
 def stored_slide() -> Slide:
