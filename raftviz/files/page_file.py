@@ -36,6 +36,9 @@ from raftviz.system.text_file import MAX_SIZE, read_start, searchable_text
 VERSION = 1
 """The version of the format in which a page contains its runs or its assignment."""
 
+VERSION_WITH_EDITIONS = 2
+"""The version of an assignment that records its editions. A program that ignores them could cost points."""
+
 MAX_RUNS = 256 << 20
 """The maximum size of a page, and of its runs after they are unpacked, in bytes."""
 
@@ -82,7 +85,7 @@ def assignment_in(path: Path, max_size: int) -> bytes:
     found = re.search(f"{ASSIGNMENT_ELEMENT}([^<]*)", searchable_text(data))
     with suppress(ValueError):
         match found and unpacked(found[1], 2 * max_size):
-            case {"version": int(version)} if version > VERSION:
+            case {"version": int(version)} if version > VERSION_WITH_EDITIONS:
                 raise OSError("this homework needs a newer version of raftviz")
             case {"text": str(text)}:
                 return text.encode()

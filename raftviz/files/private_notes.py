@@ -1,4 +1,4 @@
-"""Remove the private notes from a run. Every run that goes into a file for other people passes through here.
+"""Remove the private notes and comments from a run. Every run in a file for other people passes through here.
 
 A *note* is for the person who wrote it, and a *caption* is for the audience. Both describe a branch or a
 bookmark. Pictures, pages and slides only draw captions, so only a file that contains the run could have a note.
@@ -10,11 +10,22 @@ from contextlib import suppress
 
 from raftviz.core.scenario.parser import TEXT_LINE, parse_scenario
 from raftviz.core.scenario.syntax_tree import BookmarkStatement, OpenBranch
+from raftviz.core.scenario.tokens import without_comment
 
 
-def without_notes(lines: Iterable[str], *, is_recording: bool) -> Iterator[str]:
-    """Yield the lines of a scenario or a recording without its notes. Raises ScriptError for a broken scenario."""
-    return map(_recorded_line, lines) if is_recording else _scenario_lines([*lines])
+def without_notes(
+    lines: Iterable[str], *, is_recording: bool, keeps_comments: bool = False
+) -> Iterator[str]:
+    """Yield the lines of a scenario or a recording without its notes and comments. Raises ScriptError."""
+    if is_recording:
+        return map(_recorded_line, lines)
+    public = _scenario_lines([*lines])
+    return public if keeps_comments else map(_without_comment, public)
+
+
+def _without_comment(line: str) -> str:
+    """A comment leaves an empty line, so that a caption below it doesn't join the bookmark above."""
+    return line if "#" not in line or TEXT_LINE.fullmatch(line) else without_comment(line)
 
 
 def _scenario_lines(lines: list[str]) -> Iterator[str]:

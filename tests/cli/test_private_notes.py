@@ -1,4 +1,4 @@
-"""No file for other people contains a private note, not even in a packed part.
+"""No file for other people contains a private note or a comment, not even in a packed part.
 
 A new ``OutputKind`` fails a test here until it's listed in ``EXPORTS`` or ``NOT_FOR_OTHERS``.
 """
@@ -20,10 +20,10 @@ from raftviz.system.packed_files import pack_base64
 from raftviz.teaching.homework.assignment import read_assignment
 from raftviz.teaching.slides.class_plan import read_plan_bytes
 from tests.cli.command_line import raftviz
+from tests.teaching.homework import commented_work
+from tests.teaching.homework.commented_work import SECRET
 
 pytestmark = [pytest.mark.usefixtures("qapp"), pytest.mark.slow]
-
-SECRET = "PRIVATE"
 
 RUN = f"""raft 2
 look "main" at 60ms
@@ -40,7 +40,7 @@ end
 """
 OLD_RUN = re.sub(r"caption .*\n", "", RUN).replace("raft 2", "raft 1")
 TYPED_RUN = re.sub(r"(?m)^(look .*|end)\n", "", OLD_RUN)
-RUNS = "run.raft", "old.raft", "typed.raft", "run.jsonl"
+RUNS = "run.raft", "old.raft", "typed.raft", "commented.raft", "run.jsonl"
 
 QUESTION = "```{predict} Is there a leader?\n- [x] Yes\n- [ ] No\n```\n"
 
@@ -84,12 +84,26 @@ HOMEWORK = (
     )
     + f"- 1 min: {SECRET} slide without points\n"
 )
+COMMENTED = (
+    f"---\ntitle: Comments # {SECRET} after the title\n---\n"
+    + slide(
+        f"1 point: **Run** <!-- {SECRET} after a title -->",
+        f"```{{moment}}\nscenario: commented # {SECRET} in a moment\nat: 30 ms\n```\n",
+        commented_work.QUESTION,
+    )
+    + slide("1 point: [Lesson](lesson:commented)")
+)
 
 INPUTS = {
     "run.raft": RUN,
     "old.raft": OLD_RUN,
     "typed.raft": TYPED_RUN,
+    "commented.raft": commented_work.RUN,
     "mine.md": LESSON,
+    "commented.md": commented_work.LESSON,
+    "comments.plan.md": COMMENTED,
+    "comments-page.plan.md": COMMENTED.replace("---\n", "---\nform: page\n", 1),
+    "comments-class.plan.md": re.sub("1 point", "1 min", COMMENTED),
     "class.plan.md": CLASS,
     "page.plan.md": HOMEWORK,
     "window.plan.md": HOMEWORK.replace("form: page\n", ""),
@@ -99,23 +113,33 @@ INPUTS = {
 }
 
 EXPORTS = {
-    OutputKind.EVENT_LIST: ["run run.raft --trace out.txt"],
+    OutputKind.EVENT_LIST: [f"run {run}.raft --trace out.txt" for run in ("run", "commented")],
     OutputKind.RECORDING: [f"trace {run} out.jsonl" for run in RUNS],
     OutputKind.SHIVIZ: ["trace run.raft out.shiviz"],
     OutputKind.PAGE: [
         *(f"export {run} out.html" for run in RUNS),
         "export class.plan.md out.html",
+        "export comments-class.plan.md out.html",
         "export mine.md out.html",
+        "export commented.md out.html",
     ],
     OutputKind.HOMEWORK_PAGE: [
-        f"export {form}.plan.md out.html" for form in ("page", "window", "linked")
+        f"export {form}.plan.md out.html"
+        for form in ("page", "window", "linked", "comments", "comments-page")
     ],
     OutputKind.HTML_HANDOUT: [
         "lessons handout class.plan.md out.html",
+        "lessons handout comments.plan.md out.html",
         "lessons handout mine.md out.html",
+        "lessons handout commented.md out.html",
     ],
-    OutputKind.PDF_HANDOUT: ["lessons handout class.plan.md out.pdf"],
-    OutputKind.PDF: ["export class.plan.md out.pdf --stops"],
+    OutputKind.PDF_HANDOUT: [
+        "lessons handout class.plan.md out.pdf",
+        "lessons handout commented.md out.pdf",
+    ],
+    OutputKind.PDF: [
+        f"export {plan}.plan.md out.pdf --stops" for plan in ("class", "comments-class")
+    ],
     OutputKind.PNG: ["screenshot out.png --session run.raft --at 40"],
     OutputKind.SVG: ["export run.raft out.svg --at 40"],
     OutputKind.GIF: ["export run.raft out.gif --from 39 --to 41 --size 640x480"],

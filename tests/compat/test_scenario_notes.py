@@ -9,7 +9,7 @@ from raftviz.files.session_file import SessionLoader, as_saved
 from raftviz.system.generators import result_of
 from raftviz.teaching.lessons.parsing.directive import Directive
 from raftviz.teaching.lessons.parsing.slider_parser import read_sliders
-from raftviz.teaching.slides.slide_notes import without_run_notes
+from raftviz.teaching.lessons.parsing.teacher_notes import public_directive
 from raftviz.teaching.slides.slide_runs import moment_directive, reading_slide_run
 
 LOOK = 'look "main" at 0ms\nend'
@@ -43,7 +43,7 @@ def test_a_slide_keeps_the_captions_of_a_typed_scenario(place, tmp_path):
     directives = {
         "embedded": embedded,
         "linked": [moment_directive({"scenario": "typed"})],
-        "students' copy": without_run_notes(embedded),
+        "students' copy": [*map(public_directive, embedded)],
     }
     (mark,) = result_of(reading_slide_run(directives[place], tmp_path)).session.bookmarks
     assert mark.caption == "Hello"

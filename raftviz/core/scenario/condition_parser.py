@@ -8,6 +8,7 @@ a scenario from the internet cannot run harmful code.
 import ast
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from itertools import pairwise
 from typing import Any
@@ -105,9 +106,19 @@ def parse_condition(
     try:
         tree = _checked_tree(text, servers, it)
         compiler = _Compiler(servers, cache or BranchStatisticsCache(), it)
-        return Condition(text, compiler.compile(tree), tree)
+        return Condition(without_comment(text), compiler.compile(tree), tree)
     except ScriptError as error:
         raise ScriptError(error.message, line, column) from error
+
+
+def without_comment(text: str) -> str:
+    """Return a condition up to its comment. A ``#`` in a command, as in ``committed seat=#1``, begins none."""
+    for sign in re.finditer("#", text):
+        with suppress(ScriptError, *syntax.SYNTAX_ERRORS):
+            syntax.check_length(text)
+            if ast.dump(_parse(text[: sign.start()])) == ast.dump(_parse(text)):
+                return text[: sign.start()].rstrip()
+    return text
 
 
 def _checked_tree(text: str, servers: int, it: Variable | None) -> ast.expr:

@@ -114,6 +114,12 @@ def in_quotes(text: str) -> str:
     return '"' + text.replace('"', '""') + '"'
 
 
+def without_comment(line: str) -> str:
+    """Return a line of words up to its comment."""
+    comments = (word for word in _WORD.finditer(line) if (word["plain"] or "").startswith("#"))
+    return next((line[: comment.start()].rstrip() for comment in comments), line)
+
+
 class TokenStream:
     """The words of one line, and a position that moves forward as the words are read.
 

@@ -39,9 +39,11 @@ from raftviz.teaching.lessons.model.lesson import Lesson, LessonStep
 from raftviz.teaching.lessons.parsing.directive import blaming
 from raftviz.teaching.lessons.parsing.editions import (
     COPY_OF,
+    COPY_OF_EDITIONS,
     OWN_LESSON,
     WorkKeys,
     edition_of,
+    with_edition_changes,
     without_explanations,
     work_keys,
 )
@@ -359,9 +361,14 @@ def _checked_item(
             f"this file has two different lessons named “{slide.lesson_name}”; rename one of them"
         )
         raise ScriptError(message, slide.line, 1)
+    changes, source = "".join(_comments(plan, f"{COPY_OF_EDITIONS}{item.id} ")), item.source
+    if changes and isinstance(source, GeneratedLesson):
+        generate = source.generate
+        source = attrs.evolve(source, generate=lambda: with_edition_changes(generate(), changes))
     return attrs.evolve(
         item,
-        text_hash=_digest(slide.content),
+        source=source,
+        text_hash=_digest((slide.content, changes)),
         is_embedded=bool(item.source and slide.directives),
         is_page=plan.is_page,
         has_attacks=plan.has_attacks and bool(item.rule),

@@ -14,6 +14,7 @@ from typing import Annotated, NamedTuple
 import attrs
 import msgspec
 
+from raftviz.core.scenario.condition_parser import without_comment
 from raftviz.system.packed_files import pack_base64, unpack_base64
 from raftviz.teaching.lessons.markup.answer_settings import without_settings
 from raftviz.teaching.lessons.model.evidence import Attempt, Evidence, ProgressChange
@@ -48,6 +49,11 @@ class QuestionVersion:
     answer: str = ""
     rewordings: tuple[tuple[str, str], ...] = ()
     """Pairs of a text of this version and a later text that the teacher has called the same."""
+
+    def without_comments(self) -> "QuestionVersion":
+        """Return the question without the comments that earlier releases stored with its conditions."""
+        choices = (OfferedAnswer(text, without_comment(when)) for text, when in self.choices)
+        return attrs.evolve(self, choices=tuple(choices), answer=without_comment(self.answer))
 
     def means(self, own: str, later: str) -> bool:
         """Return whether a text of this version is known to mean the same as a later text."""
@@ -125,7 +131,14 @@ class AssignmentVersion:
 def read_version(text: str) -> AssignmentVersion | None:
     """Return the version with this ``AssignmentVersion.text``, or None if the text is damaged."""
     with suppress(ValueError, msgspec.DecodeError, RecursionError):
-        return msgspec.json.decode(unpack_base64(text, _MAX_UNPACKED), type=AssignmentVersion)
+        read = msgspec.json.decode(unpack_base64(text, _MAX_UNPACKED), type=AssignmentVersion)
+        items = (
+            attrs.evolve(
+                item, questions=tuple(asked.without_comments() for asked in item.questions)
+            )
+            for item in read.items
+        )
+        return attrs.evolve(read, items=tuple(items))
     return None
 
 

@@ -1,37 +1,61 @@
-"""Make the copy of an assignment that students get: its items, without anything private."""
+"""Make the copy of an assignment that students get: its items, without notes and comments."""
 
 import base64
+from collections.abc import Iterator
+from contextlib import suppress
 
 import attrs
 
-from raftviz.teaching.homework.assignment import COPY_OF_VERSION, FORMER_VERSION, Assignment
-from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.homework.assignment import (
+    COPY_OF_VERSION,
+    FORMER_VERSION,
+    Assignment,
+    read_assignment,
+)
+from raftviz.teaching.lessons.library.source import LessonNotFoundError, LessonText
 from raftviz.teaching.lessons.parsing.directive import Directive
-from raftviz.teaching.lessons.parsing.outline import front_matter_lines
-from raftviz.teaching.lessons.parsing.teacher_notes import without_teacher_notes
-from raftviz.teaching.slides.class_plan import FILE, Slide, read_plan
+from raftviz.teaching.lessons.parsing.editions import COPY_OF_EDITIONS, edition_changes
+from raftviz.teaching.lessons.parsing.outline import FrontMatter
+from raftviz.teaching.lessons.parsing.teacher_notes import (
+    public_directive,
+    public_front_matter,
+    without_teacher_notes,
+)
+from raftviz.teaching.slides.class_plan import FILE, HEAD_KEYS, ClassPlan, Slide, read_plan
 from raftviz.teaching.slides.embedded_files import embedded_lesson
-from raftviz.teaching.slides.slide_notes import without_run_notes
 
 
 def student_copy(assignment: Assignment) -> str:
-    """Return the text of the copy, which has the same fingerprint as the assignment.
+    """Return the text of the copy, which has the assignment's fingerprint and editions.
 
     Raises ScriptError or LessonNotFoundError.
     """
     plan, lines = read_plan(assignment.data), {item.line for item in assignment.items}
-    head = [
-        line
-        for line in plan.head.splitlines()
-        if line.startswith(FORMER_VERSION) or not line.startswith("#")
-    ]
-    head.insert(front_matter_lines(head)[0], COPY_OF_VERSION + assignment.fingerprint)
-    slides = tuple(_without_notes(slide) for slide in plan.slides if slide.line in lines)
-    return attrs.evolve(plan, slides=slides, head="\n".join(head)).text
+    slides = tuple(_public_slide(slide) for slide in plan.slides if slide.line in lines)
+    written = plan.head.splitlines()
+    head = public_front_matter(written, FrontMatter(written, HEAD_KEYS))
+    copy = attrs.evolve(plan, slides=slides, head="\n".join(head))
+    comments = (
+        COPY_OF_VERSION + assignment.fingerprint,
+        *_edition_comments(assignment, copy),
+        *(FORMER_VERSION + version.text for version in assignment.former_versions),
+    )
+    first, *rest = copy.head.lstrip().splitlines()
+    return attrs.evolve(copy, head="\n".join((first, *comments, *rest))).text
 
 
-def _without_notes(slide: Slide) -> Slide:
-    directives = [*without_run_notes(_with_bare_pictures(slide))]
+def _edition_comments(assignment: Assignment, copy: ClassPlan) -> Iterator[str]:
+    """Yield a line for each item whose edition depends on the notes and comments it has lost."""
+    for item in read_assignment(copy.text.encode()).items:
+        if item.is_embedded and (original := assignment.item(item.id)):
+            with suppress(LessonNotFoundError):  # The list of the items reports the error.
+                texts = item.text_for("", 0).data, original.text_for("", 0).data
+                if changes := edition_changes(*texts):
+                    yield f"{COPY_OF_EDITIONS}{item.id} {changes}"
+
+
+def _public_slide(slide: Slide) -> Slide:
+    directives = [*map(public_directive, _with_bare_pictures(slide))]
     if lesson := slide.lesson_copy:
         kept = without_teacher_notes([line[1:].removeprefix(" ") for line in lesson.lines])
         lines = [f"| {line}".rstrip() for line in kept]

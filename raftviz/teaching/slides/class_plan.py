@@ -61,6 +61,7 @@ MAX_SIZE = 16_000_000
 MAX_SLIDES = 200
 MAX_POINTS = 999
 LONGEST_SLIDE_TITLE = 300
+HEAD_KEYS = ("id", "form", "attacks")
 FILE, POOL = "file", "pool"
 QUESTIONS = ("predict", "point", "decide")
 RUNS = ("session", "recording")
@@ -350,7 +351,7 @@ def read_plan(data: bytes) -> ClassPlan:
 
 
 def _plan(lines: Sequence[str]) -> ClassPlan:
-    head = FrontMatter(lines, ("id", "form", "attacks"))
+    head = FrontMatter(lines, HEAD_KEYS)
     if not _ID.fullmatch(own_id := head.words("id", "")):
         raise head.error(
             "“id” must be a single word of up to 80 letters, digits, and hyphens", "id"

@@ -33,13 +33,17 @@ def note_of_slide(slide: Slide, prepared: PreparedSlide | None) -> str:
 
 
 def without_run_notes(directives: Sequence[Directive]) -> tuple[Directive, ...]:
-    """Return a slide's directives without the notes in its runs. Raises ScriptError."""
+    """Return a slide's directives without the notes in its runs. Comments stay. Raises ScriptError."""
     return tuple(
-        attrs.evolve(run, lines=[*without_notes(run.lines, is_recording=run.name == "recording")])
+        attrs.evolve(run, lines=_without_notes(run.lines, is_recording=run.name == "recording"))
         if run.name in RUNS
         else run
         for run in directives
     )
+
+
+def _without_notes(lines: list[str], *, is_recording: bool) -> list[str]:
+    return [*without_notes(lines, is_recording=is_recording, keeps_comments=True)]
 
 
 def former_captions_notice(slides: Iterable[Slide], folder: Path) -> str:
@@ -59,5 +63,5 @@ def _has_former_captions(slide: Slide, folder: Path) -> bool:
         if path := own_scenario(slide.directives, folder):
             texts.append(read_text(str(path)))
         old_runs = (text.splitlines() for text in texts if is_first_version(text))
-        return any([*without_notes(run, is_recording=False)] != run for run in old_runs)
+        return any(_without_notes(run, is_recording=False) != run for run in old_runs)
     return False

@@ -34,6 +34,8 @@ LINKS = ("server", "word", "rule", "variant", "lesson", "view")
 PICTURES = (".png", ".svg", *JPEG_ENDINGS)
 """The file types of pictures that a lesson can show."""
 
+SHOWN_COMMENT = "students will see the comment in this line; move it to a paragraph"
+
 _MAX_NESTING = 12
 """The maximum depth of nested lists. Deeper lists and quotes are shown as plain paragraphs."""
 
@@ -202,7 +204,9 @@ def references(text: str) -> Iterator[tuple[str, str, int]]:
 
 
 def raw_link_mistake(sentence: str) -> str:
-    """If a task, question or answer has a link or picture that only paragraphs can show, say so."""
+    """If a task, question or answer has a link, picture or comment that only works in paragraphs, say so."""
+    if "<!--" in sentence:
+        return SHOWN_COMMENT
     for kind, target, _ in references(without_pointers(sentence)):
         if kind == "picture" or (kind == "link" and is_lesson_link(target)):
             return f"students will see the {kind} “{target}” as raw Markdown here; move it to a paragraph"

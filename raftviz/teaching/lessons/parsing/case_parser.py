@@ -14,6 +14,7 @@ from raftviz.core.reference.rulebook import RULES
 from raftviz.core.scenario.parser import read_statements
 from raftviz.core.scenario.statement_grammar import ScenarioDraft
 from raftviz.core.scenario.syntax_tree import ActionStatement, NumberedStatement
+from raftviz.core.scenario.tokens import without_comment
 from raftviz.core.scenario.typed_text import comma_separated, keyword
 from raftviz.core.sim.actions.types import VariantAction, Whiteboard
 from raftviz.system.input_errors import ScriptError
@@ -107,6 +108,14 @@ def _rules(directive: Directive, text: str, at: int) -> tuple[str, ...]:
             at,
         )
     return rules
+
+
+def move_without_comment(line: str) -> str:
+    """Return the line of a move, with its reason but without its comment."""
+    found = _MOVE.fullmatch(line)
+    if found is None or (not found["settings"] and _BARE_REASON.fullmatch(found["text"])):
+        return line
+    return without_comment(line[: found.end("text")]) + found["settings"]
 
 
 def _move(

@@ -14,12 +14,13 @@ from markdown_it.token import Token
 
 from raftviz.core.scenario.typed_text import keyword
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.lessons.markup.comments import without_comments
 from raftviz.teaching.lessons.markup.escapes import ESCAPE, unescaped
 from raftviz.teaching.lessons.markup.pointer_marks import POINTER, without_pointers
 from raftviz.teaching.lessons.markup.window_marks import in_window, outside_window
 
 _FIRST_LINE = re.compile(r"\{([\w-]+)\}\s*(.*)")
-_SETTING = re.compile(r"(\w+)\s*[:：]\s*(.*)")
+SETTING = re.compile(r"(\w+)\s*[:：]\s*(.*)")
 
 SENTENCE = -1
 """The index of a directive's first line, which comes before its contents."""
@@ -98,7 +99,7 @@ class Directive:
         for at, line in enumerate(self.lines):
             if not line.strip():
                 continue
-            match = _SETTING.fullmatch(line.strip())
+            match = SETTING.fullmatch(line.strip())
             key = keyword(match[1]) if match else ""
             if not match and (word := _first_word(line)) in known:
                 raise self.error(MISSING_COLON.format(word), at)
@@ -108,15 +109,13 @@ class Directive:
                 raise self.error(message + did_you_mean(word, known), at)
             if key in values:
                 raise self.error(f"“{key}” is set twice; delete one of the lines", at)
-            # An explanation is prose, in which “#” begins no comment, as in “entry #3”.
-            value = match[2] if key in ("because", "cause") else match[2].split(" #")[0]
-            values[key] = (value.strip(), at)
+            values[key] = (value_of(match), at)
         return values
 
     def check_colon(self, *keys: str) -> None:
         """Raise ScriptError if these keys begin lines, but none is followed by a colon."""
         lines = {at: line for at, line in enumerate(self.lines) if _first_word(line) in keys}
-        if lines and not any(_SETTING.match(keyword(line)) for line in lines.values()):
+        if lines and not any(SETTING.match(keyword(line)) for line in lines.values()):
             at = min(lines)
             raise self.error(MISSING_COLON.format(_first_word(lines[at])), at)
 
@@ -137,6 +136,14 @@ class Directive:
         if not is_yes and keyword(word) not in ("no", "false", "off"):
             raise self.error(f"“{key}” must be yes or no", at)
         return is_yes
+
+
+def value_of(setting: re.Match[str]) -> str:
+    """Return the value of a ``SETTING`` without its comment."""
+    # An explanation is prose, in which “#” begins no comment, as in “entry #3”.
+    if keyword(setting[1]) in ("because", "cause"):
+        return without_comments(setting[2]).strip()
+    return re.split("[ \t]#", setting[2])[0].strip()
 
 
 def _first_word(line: str) -> str:

@@ -19,6 +19,7 @@ from raftviz.core.sim.settings import MAX_SERVERS, Settings
 from raftviz.raft.addresses import name as server_name
 from raftviz.raft.variants import VARIANTS
 from raftviz.system.input_errors import ScriptError, did_you_mean
+from raftviz.teaching.lessons.markup.comments import without_comments
 from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.markup.markdown import raw_link_mistake, references
 from raftviz.teaching.lessons.markup.pointer_marks import POINTER, pointer_mistake, pointers_in
@@ -144,7 +145,7 @@ class DirectiveParser:
 
     def text_block(self, kind: type[TextBlock], text: str, line: int) -> TextBlock:
         """Create a block with a text that begins in this line, and store the links in the text."""
-        text = without_former_keys(text)
+        text = without_former_keys(without_comments(text))
         shown, other = in_window(text), outside_window(text)
         for reference, target, at in (*references(shown), *references(other or "")):
             self.links.setdefault((reference, target), line + at)

@@ -49,6 +49,11 @@ _SHOW = re.compile(r"^show:.*\n", re.MULTILINE)
 _DIAGRAM = re.compile(r"^(?:diagram|lanes|follow):.*\n", re.MULTILINE)
 _WATCH = re.compile(r"^(```\{watch\}\r?\n)((?:[^`\n]*\n)*?)(```\r?$)", re.MULTILINE)
 
+COPY_OF_EDITIONS = "# copy of editions: "
+"""Comes before the ``edition_changes`` of a students' copy, whose text lacks notes and comments."""
+
+_CHANGES = re.compile(rf"^{COPY_OF_EDITIONS}(.*)", re.MULTILINE)
+
 OWN_LESSON = "homework-"
 """The beginning of the names of the lessons and questions that an assignment contains."""
 
@@ -70,9 +75,28 @@ def edition_of(data: bytes, *, with_questions: bool = True) -> str:
     Without ``with_questions``, only the places of questions affect the hash.
     """
     text = _WATCH.sub(_without_show, as_first_worded(data))
-    lines = _replayed_lines(text, () if with_questions else ("predict", "point"))
+    lines = _replayed_lines(_CHANGES.sub("", text), () if with_questions else ("predict", "point"))
     words = in_window(" ".join(lines)).split()
-    return blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
+    edition = blake2b(" ".join(words).encode(), digest_size=8).hexdigest()
+    original = re.search(rf"{edition}=(\w+)", " ".join(_CHANGES.findall(text)))
+    return original[1] if original else edition
+
+
+def edition_changes(copy: bytes, original: bytes) -> str:
+    """Return words such as ``COPY=ORIGINAL`` for each stored hash that differs between two texts of a lesson."""
+    pairs = dict(zip(_stored_hashes(copy), _stored_hashes(original), strict=True))
+    return " ".join(f"{own}={other}" for own, other in pairs.items() if own != other)
+
+
+def with_edition_changes(text: str, changes: str) -> str:
+    """Return a copy of a lesson that has the original's edition, until someone changes its run."""
+    first, _, rest = text.lstrip().partition("\n")
+    return f"{first}\n{COPY_OF_EDITIONS}{changes}\n{rest}"
+
+
+def _stored_hashes(data: bytes) -> Iterator[str]:
+    yield from (edition_of(text, with_questions=False) for text in (data, evenly_spaced(data)))
+    yield edition_of(data)  # The last one counts if two are equal in only one of the texts.
 
 
 @lru_cache(maxsize=8)

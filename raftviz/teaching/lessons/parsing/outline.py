@@ -30,12 +30,15 @@ _KEYS = (
     "allow", "forbid", "moves", "acts", "former_names", "variant", "show", "hide", "needs",
     "former_links", "count", "about", "optional_after", "copy_of", "skill",
 )  # fmt: skip
+_LISTS = ("goals", "allow", "forbid", "moves", "former_names", "former_links")
 
 _QUOTED = re.compile(r"""(["'])((?:\\.|\1\1|(?!\1)[^\\])*)\1\s*(?:#.*)?""", re.DOTALL)
 _TYPOGRAPHIC = re.compile(rf"""["{QUOTES}]([^"{QUOTES}]*)["{QUOTES}]\s*(?:#.*)?""")
 _COLON = re.compile("[:：]")
-_COMMENT = re.compile(r"(?:^| )#.*")
-_COMMENT_IN_TEXT = re.compile(r"(?:^| )#(?!\d).*")
+_COMMENT = re.compile(r"(?:^|[ \t])#.*")
+_COMMENT_IN_TEXT = re.compile(r"(?:^|[ \t])#(?!\d).*")
+_COMMENT_IN_ID = re.compile(r"(?:^| )#(?!\d).*")
+"""Without an id, a plan's title identifies its handed-in homework, so the same text must give the same title."""
 _LIST = re.compile(r"[\[［【](.*)[\]］】]\s*(?:#.*)?", re.DOTALL)
 _QUOTED_ITEM = r"""(?:"(?:\\.|[^"\\])*"|'(?:''|[^'])*')"""
 _QUOTED_ITEM_OR_COMMENT = re.compile(rf"(?<![^\s\[,])({_QUOTED_ITEM})|(?<![^\s\]])#.*")
@@ -79,7 +82,7 @@ class FrontMatter:
         if not self.end:
             message = "the file must start with its settings, between two “---” lines"
             raise ScriptError(message, 1, 1)
-        keys = (*_KEYS, *more_keys)
+        keys, self._needs_id = (*_KEYS, *more_keys), "id" in more_keys
         self._lines: dict[str, int] = {}
         self._values: dict[str, list[str]] = {}
         value: list[str] = []
@@ -151,6 +154,21 @@ class FrontMatter:
         """Names that the lesson had before."""
         return self.several("former_names", "[split-votes]")
 
+    @property
+    def keys(self) -> list[str]:
+        """The keys, in the order of the file."""
+        return [*self._lines]
+
+    def written_without_comments(self, key: str) -> list[str]:
+        """Return lines that give a key the same value. Raises ScriptError."""
+        if key in _LISTS:
+            return [f"{key}: [{', '.join(map(_quoted, self.several(key, '[a, b]')))}]"]
+        text = self.words(key, "")
+        if self._values[key][0].startswith("|"):
+            return [f"{key}: |", *(f"  {line}" for line in text.split("\n"))]
+        is_plain = text[:1].isalnum() and "#" not in text
+        return [f"{key}: {text if is_plain else _quoted(text)}"]
+
     def has(self, key: str) -> bool:
         """Return whether the settings contain this key."""
         return key in self._lines
@@ -170,9 +188,12 @@ class FrontMatter:
         """
         first, *below = self._values.get(key, [""])
         if first.startswith("|"):
-            return dedent("\n".join(below))
+            # The statements of ``start`` have comments of their own, and need their line numbers.
+            return dedent("\n".join(line for line in below if key == "start" or line[:1] != "#"))
         lines = below if re.fullmatch(r">[-+]?", first) else (first, *below)
         comment = _COMMENT_IN_TEXT if key in ("title", "part") else _COMMENT
+        if key == "title" and self._needs_id and not self.has("id"):
+            comment = _COMMENT_IN_ID
         text = _plain("\n".join(lines), comment) or otherwise
         if text is None:
             raise self.error(f"the “{key}: …” line is missing", key)
@@ -209,6 +230,10 @@ class FrontMatter:
 def _without_comments(text: str) -> str:
     """Remove the comments from a list in brackets, because they can contain brackets and commas."""
     return _QUOTED_ITEM_OR_COMMENT.sub(r"\1", text)
+
+
+def _quoted(text: str) -> str:
+    return '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", text))
 
 
 def _is_unfinished(value: list[str]) -> bool:

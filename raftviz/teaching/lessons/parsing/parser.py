@@ -20,7 +20,8 @@ from raftviz.core.scenario.syntax_tree import OpenBranch
 from raftviz.core.sim.details import USUAL_DETAILS, DetailChange
 from raftviz.system.input_errors import ScriptError
 from raftviz.system.text_file import decode_text
-from raftviz.teaching.lessons.markup.markdown import block_parser
+from raftviz.teaching.lessons.markup.comments import with_empty_comments
+from raftviz.teaching.lessons.markup.markdown import SHOWN_COMMENT, block_parser
 from raftviz.teaching.lessons.model.blocks import (
     AttemptResult,
     Block,
@@ -118,6 +119,8 @@ def _read_lesson(
         hidden = candidates[draw % len(candidates)]
         lines = [with_drawn_name(line, hidden) for line in lines]
         head = FrontMatter(lines)
+    if body := lines[head.end :]:
+        lines[head.end :] = with_empty_comments("\n".join(body)).split("\n")
     directives = DirectiveParser(candidates, hidden)
     settings, start = directives.start(head, seed)
     reader = _StepReader(lines, directives, mistakes)
@@ -220,6 +223,8 @@ class _StepReader:
             heading = parts[number]
             title = " ".join(tokens[heading + 1].content.split("\n"))
             line = first + _lines_of(tokens[heading])[0] + 1
+            if "<!--" in title:
+                self.directives.add_mistake(SHOWN_COMMENT, line)
             blocks = [tokens[at] for at in parts[number + 1 : following]]
             yield (step := _step(title, line, [*self._blocks(blocks, first)], details))
             details = attrs.evolve(details, introduced=details.introduced | step.details.shown)

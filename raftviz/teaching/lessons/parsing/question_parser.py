@@ -32,6 +32,7 @@ from raftviz.core.sim.units import US_PER_S
 from raftviz.raft.variants import PROGRESS, VARIANTS
 from raftviz.system.input_errors import ScriptError
 from raftviz.teaching.lessons.markup.answer_settings import TEXT_AND_SETTINGS, settings_in
+from raftviz.teaching.lessons.markup.comments import without_comments
 from raftviz.teaching.lessons.markup.escapes import unescaped
 from raftviz.teaching.lessons.model.ideas import WrongIdea
 from raftviz.teaching.lessons.model.questions import Option, Question
@@ -344,7 +345,7 @@ class QuestionParser:
             # Earlier releases read other spellings as text, so the lesson must still open.
             self.links.setdefault(("mistake", error.message), error.line)
             belief = ""
-        because = settings.get("because", "").strip()
+        because = without_comments(settings.get("because", "")).strip()
         text, line = match["text"], directive.line_at(at)
         return Option(
             unescaped(text),

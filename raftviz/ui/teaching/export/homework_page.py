@@ -27,6 +27,7 @@ from raftviz.teaching.homework.page_form import PageItem, PageLesson, hand_in_da
 from raftviz.teaching.homework.student_copy import student_copy
 from raftviz.teaching.lessons.model.blocks import Block, PlayedAction, SliderBlock, SliderTask, Task
 from raftviz.teaching.lessons.model.highlights import highlighted_objects
+from raftviz.teaching.lessons.parsing.editions import COPY_OF_EDITIONS
 from raftviz.teaching.lessons.running.attacks import solution_attack
 from raftviz.teaching.lessons.running.attention import ends_without_text
 from raftviz.teaching.lessons.running.passage_texts import is_same_moment
@@ -80,8 +81,9 @@ class HomeworkPageExport:
 
     def working(self) -> Generator[None, None, None]:
         """Write the file. Raises OSError or ScriptError. If the export does not finish, no file changes."""
-        title = self._assignment.title
-        assignment = {"version": page_file.VERSION, "text": student_copy(self._assignment)}
+        title, copy = self._assignment.title, student_copy(self._assignment)
+        version = page_file.VERSION_WITH_EDITIONS if COPY_OF_EDITIONS in copy else page_file.VERSION
+        assignment = {"version": version, "text": copy}
         if self._assignment.is_page:
             data = yield from self._data()
             html = page_html("homework", title, *_SCRIPTS, data=data, assignment=assignment)

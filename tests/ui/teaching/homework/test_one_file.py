@@ -167,7 +167,7 @@ def test_grading_suggests_the_teachers_file_and_not_the_page(person, tmp_path) -
     [
         (page_file.packed({"version": 1, "text": PLAN})[:40], "damaged or incomplete"),
         (page_file.packed([1]), "damaged or incomplete"),
-        (page_file.packed({"version": 2}), "newer version"),
+        (page_file.packed({"version": 3}), "newer version"),
         (page_file.packed({"text": f"{HEAD}- 1 point: [A](exercise:later)"}), "no exercise"),
     ],
     ids=["cut", "other data", "newer", "wrong item"],
