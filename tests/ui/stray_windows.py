@@ -14,21 +14,20 @@ class _Watch(QObject):
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() == QEvent.Type.Show and isinstance(watched, QWidget) and watched.isWindow():
-            self.shown.append(repr(watched))
+            self.shown.append(type(watched).__name__)
         return False
 
 
 @contextmanager
-def no_new_windows() -> Iterator[None]:
-    """Fail if any window opens, even for a moment.
+def new_windows() -> Iterator[list[str]]:
+    """Yield a list that gets the class of each window that opens, even for a moment.
 
     This sees every event, which makes a test up to 40% slower. So it isn't a fixture of all tests.
     """
     application, watch = QApplication.instance(), _Watch()
     application.installEventFilter(watch)
     try:
-        yield
+        yield watch.shown
         QApplication.processEvents()
     finally:
         application.removeEventFilter(watch)
-    assert not watch.shown

@@ -18,7 +18,7 @@ from raftviz.resources import asset_path
 from raftviz.ui.base.theme.theme import DARK, THEMES
 from raftviz.ui.base.widgets.panel import LazyPanel, View
 from raftviz.ui.shell.panel_table import PANELS
-from tests.ui.stray_windows import no_new_windows
+from tests.ui.stray_windows import new_windows
 from tests.ui.user import Person, open_window
 
 LATER = [row.id for row in PANELS if row.create is not None]
@@ -34,10 +34,11 @@ def person(qtbot: QtBot) -> Iterator[Person]:
 @pytest.mark.long
 def test_panels_open_inside_the_window(person: Person) -> None:
     for panel in LATER:
-        with no_new_windows():
+        with new_windows() as shown:
             person.window.context.show_panel(panel)
         view = person.window.panels[panel].view
 
+        assert not shown, panel
         assert view is not None, panel
         assert view.isVisible(), panel
         focus = QApplication.focusWidget()

@@ -22,6 +22,7 @@ from raftviz.ui.teaching.slides.editor.opening import edit_slide
 from raftviz.ui.teaching.slides.slide_forms import TextSlideDialog
 from raftviz.ui.teaching.slides.slide_list import SlideList
 from tests.teaching.slides.played_stories import REPEATED_REQUEST, played
+from tests.ui.stray_windows import new_windows
 from tests.ui.teaching.slides.class_window import (
     PLAN,
     ask_at_last_decision,
@@ -308,6 +309,14 @@ def test_a_new_vote_gets_the_focus(strip):
     button.setFocus()
     button.click()
     assert strip.focusWidget() is strip.row.card
+
+
+def test_a_strip_with_a_choice_of_contents_opens_as_one_window(person):
+    person.window.lessons.ask_to_open("mine", "who-will-lead")
+    with new_windows() as shown:
+        press(person, "add-slide")
+    assert shown == ["StoryStrip"]
+    assert dialog_of(person).contents.isVisible()
 
 
 def test_typed_texts_outlast_a_change_of_the_contents(person):

@@ -26,7 +26,7 @@ from raftviz.ui.panels.why.page import FIND_IT_YOURSELF
 from raftviz.ui.stage.caption.widget import CaptionWidget
 from raftviz.ui.teaching.write_raft.attack_story import ATTACK_S, attack_story, call_caption
 from raftviz.ui.teaching.write_raft.outcome_card import EARLIER, REPAIRED, AttackOutcomeCard
-from tests.ui.stray_windows import no_new_windows
+from tests.ui.stray_windows import new_windows
 from tests.ui.teaching.write_raft.attack_processes import (
     OTHER,
     RIGHT,
@@ -276,9 +276,10 @@ def test_a_fix_faces_the_attack_that_won(beaten: AttackOutcomeCard, processes: P
     ("code", "report"), [(RIGHT, survival), (WRONG, harm)], ids=["right", "wrong"]
 )
 def test_an_attack_opens_no_other_window(card, processes, code, report) -> None:
-    with no_new_windows():
+    with new_windows() as shown:
         processes.attack(code, report())
         click(card, "skip-attack")
+    assert not shown
 
 
 def test_an_error_leads_to_its_line(

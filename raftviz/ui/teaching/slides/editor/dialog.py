@@ -102,7 +102,8 @@ class StoryStrip(Dialog):
         self._known_texts = self._texts
         form = QFormLayout()
         form.addRow("Contents", self.contents)
-        form.setRowVisible(self.contents, len(self._sources) > 1)
+        if len(self._sources) <= 1:  # The row has no parent yet, so showing it would open windows.
+            form.setRowVisible(self.contents, False)  # noqa: FBT003 - Qt takes no keyword
         form.addRow("Title", self.title)
         form.addRow("Minutes", self.minutes)
         form.addRow("Notes", self.note)
