@@ -5,13 +5,12 @@ import inspect
 from collections.abc import Mapping, Sequence
 from functools import cache, lru_cache, partial
 
-import attrs
-
 from raftviz.core.sim.message_rules import correct_rule
 from raftviz.raft.log import Entry, Log
 from raftviz.raft.messages import AppendEntriesRequest, AppendEntriesResponse
 from raftviz.raft.quorum import Configuration
 from raftviz.raft.server import Leader, Server
+from raftviz.system.class_fields import fields_of
 from raftviz.system.text_rules import elided
 
 NamedValues = tuple[tuple[str, str], ...]
@@ -41,7 +40,7 @@ def named_arguments(rule: str, arguments: Sequence[object], code: str = "") -> N
     values: list[tuple[str, object]] = []
     for position, (name, argument) in enumerate(zip(_parameters(rule), arguments, strict=False)):
         if mentioned := _ATTRIBUTES.get(type(argument)):
-            fields = [field.name for field in attrs.fields(type(argument))]  # type: ignore[arg-type]
+            fields = [*fields_of(type(argument))]
             read = _attributes_read(code, rule, position) if code else frozenset()
             if read is not None and read <= {*mentioned, *fields}:
                 fields = [field for field in fields if field in read]
