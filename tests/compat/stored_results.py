@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
+from raftviz.core.compare.write_counts import counts_at
 from raftviz.core.session.session import Session
 from raftviz.core.session.staged_diagram import diagram_of
 from raftviz.core.sim.history import Moment
@@ -18,8 +19,10 @@ from raftviz.teaching.lessons.model.lesson import Lesson
 from raftviz.teaching.lessons.progress.class_report import class_report
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.teaching.lessons.running.runner import LessonRun
+from raftviz.teaching.slides.chapters import chapters_of
 from raftviz.teaching.slides.class_plan import Slide
 from raftviz.teaching.slides.class_question import asked_question
+from raftviz.teaching.slides.stop_pages import _box
 from raftviz.ui.teaching.slides.vote_stories import following_answer
 from tests.compat.stored_meaning import _position, _with_all_stops
 
@@ -97,6 +100,42 @@ def run_texts(session: Session) -> list[list[str]]:
         end = Moment(session.history, branch, len(branch), int(session.end_of(branch)))
         texts.update(("caption", str(note.phrase)) for note in session.narration.notes(end))
     return sorted([name, text] for name, text in texts if text)
+
+
+def sites_and_writes(session: Session) -> dict[str, Any]:
+    """Return the shown position, each site's servers, and what has become of the writes up to there."""
+    writes = counts_at(session.moment)
+    return {
+        "position": _position(session),
+        "sites": {site.name: [*site.servers] for site in session.history.settings.sites},
+        "writes": [writes.succeeded, writes.failed, writes.unknown, writes.open],
+        "stall": [writes.stall.start_us, writes.stall.end_us],
+    }
+
+
+def talk(session: Session) -> list[dict[str, Any]]:
+    """Return the slides that present a run, each with the time, the position and the caption of its stops."""
+    slides = []
+    for chapter in chapters_of(session):
+        prepared, stops, captions = result_of(chapter.preparing()), [], []
+        for stop in prepared.stops:
+            prepared.restore(stop)
+            stops.append([int(prepared.session.time_us), _position(prepared.session)])
+            captions.append(str(stop.sentence))
+        slides.append(
+            {"title": chapter.title, "note": chapter.note, "stops": stops, "captions": captions}
+        )
+    return slides
+
+
+def slide_boxes(slide: Slide, folder: Path) -> list[Any]:
+    """Return the ids of the rules of Figure 2 that each stop shows, and the id of the one that decided."""
+    prepared, found = _with_all_stops(slide, folder), []
+    for stop in prepared.stops:
+        prepared.restore(stop)
+        box = _box(prepared, stop)
+        found.append(box and [[rule.id for it in box.chapters for rule in it.rules], box.deciding])
+    return found
 
 
 def _diagram(session: Session) -> list[Any] | None:
