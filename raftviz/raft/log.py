@@ -149,6 +149,10 @@ class Log:
     def __iter__(self) -> Iterator[Entry]:
         return iter(self.slice(self.snapshot_index + 1, self.last_index))
 
+    def __reversed__(self) -> Iterator[Entry]:
+        # Python's default would count down from ``len(log) - 1``, but indexes start at 1.
+        return reversed(self.slice(self.snapshot_index + 1, self.last_index))
+
     def slice(self, first: int, last: int) -> tuple[Entry, ...]:
         """Return the entries from index ``first`` to index ``last``.
 

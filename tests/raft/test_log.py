@@ -14,6 +14,10 @@ def test_the_last_index_and_term_of_an_empty_log_are_0() -> None:
     assert Log().term_at(0) == 0
 
 
+def test_a_reversed_log_begins_with_its_last_entry() -> None:
+    assert [*reversed(Log.of_terms(1, 2))] == [entry(2, 2), entry(1, 1)]
+
+
 def test_the_first_entry_of_a_log_has_index_1() -> None:
     log = Log.of_terms(1, 2)
     assert log[1] == entry(1, 1)
