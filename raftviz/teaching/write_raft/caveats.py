@@ -33,8 +33,10 @@ CAVEATS: Mapping[str, Mapping[Callable[..., Any], str]] = {
         ): _OLD_VOTE,
     },
     "commit_index_from": {
-        lambda request, *_: min(request.leader_commit, request.last_new_index): f"{_GAP} {_CAP}",
-        lambda request, *_: request.leader_commit: f"{_CAP} {_GAP}",
+        lambda request, _log, _: min(
+            request.leader_commit, request.last_new_index
+        ): f"{_GAP} {_CAP}",
+        lambda request, _log, _: request.leader_commit: f"{_CAP} {_GAP}",
         lambda request, log, _: min(request.leader_commit, log.last_index): f"{_CAP} {_GAP}",
     },
     "entries_match": {
