@@ -15,7 +15,7 @@ MODULES = {
         "RequestVoteResponse",
     ),
     "quorum": ("Configuration", "is_quorum", "majority", "quorum_index"),
-    "server": ("Candidate", "Follower", "Leader", "Persistent", "Server"),
+    "server": ("Candidate", "Follower", "Leader", "Persistent", "ReplicationWindow", "Server"),
 }
 """For each module of ``raftviz.raft``, the names that students import."""
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 import attrs
 
 from raftviz.raft.log import Entry
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.sentences import Phrase, as_phrase, say
 
 
@@ -139,18 +140,18 @@ LINEARIZABILITY = Property(
 )
 NO_PANIC = Property(
     "No Panic",
-    "raftviz",
+    RAFTVIZ_RULE,
     "The algorithm never reaches an impossible state that forces a server to stop.",
 )
 TIMELY_REPLICATION = Property(
     "Timely Replication",
-    "raftviz",
+    RAFTVIZ_RULE,
     "After a leader commits an entry, its followers soon find out, unless a fault prevents it. Slow disks and "
     "clocks can only delay this.",
 )
 BOUNDED_MESSAGES = Property(
     "Bounded Messages",
-    "raftviz",
+    RAFTVIZ_RULE,
     "If the network duplicates a follower's response, the leader still only sends its next request once.",
 )
 ONE_CHANGE_AT_A_TIME = Property(

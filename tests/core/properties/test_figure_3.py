@@ -24,6 +24,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.core.sim.world import World, new_history
 from raftviz.raft.cluster import Cluster, Options
 from raftviz.raft.log import Command, Entry, Log
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.rules import RULES, Rules
 from raftviz.raft.server import Leader, Persistent
 from tests.core.sim.worlds import a_world, do, led_by, run, wait
@@ -385,7 +386,9 @@ def test_an_event_can_contradict_an_earlier_event_of_the_parent_branch() -> None
 @pytest.mark.parametrize("raft_property", PROPERTIES, ids=lambda raft_property: raft_property.name)
 def test_a_property_is_stated_in_a_sentence_with_its_section(raft_property: Property) -> None:
     assert raft_property.statement.endswith(".")
-    assert "§" in raft_property.section or "Figure" in raft_property.section
+    is_own = raft_property.name in ("no_panic", "timely_replication", "bounded_messages")
+    assert (raft_property.section == RAFTVIZ_RULE) == is_own
+    assert is_own or "§" in raft_property.section or "Figure" in raft_property.section
     assert raft_property.name == raft_property.title.lower().replace(" ", "_").replace("-", "_")
 
 
