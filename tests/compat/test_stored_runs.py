@@ -33,10 +33,10 @@ def test_a_run_keeps_its_notes_and_captions(session, name):
     assert stored_results.run_texts(session) == stored(EDITION, "runs")[name]["texts"]
 
 
-def test_notes_are_private_unless_they_were_written_as_captions(session, name):
+def test_only_a_storys_steps_turn_their_notes_into_captions(session, name):
     described = *session.bookmarks, *(branch.label for branch in session.history.visible)
     has_notes, has_captions = (
         any(getattr(item, field) for item in described) for field in ("note", "caption")
     )
-    assert has_notes == (name in ("saved-demo", "typed-captions"))
-    assert has_captions == (name != "saved-demo")
+    is_private = name in ("saved-demo", "typed-captions")
+    assert (has_notes, has_captions) == (is_private, not is_private)
