@@ -156,9 +156,8 @@ def line_of(
 def _cause(past: RunPast, exchanges: Sequence[Exchange]) -> Phrase:
     """Say why the first exchange had its fate. What stopped only earlier exchanges is told apart from that."""
     main, *others = exchanges
-    if (
-        main.blamed
-    ):  # What stopped an earlier request has not stopped this response, and vice versa.
+    # What stopped an earlier request has not stopped this response, and vice versa.
+    if main.blamed:
         others = [it for it in others if it.concerns_response == main.concerns_response]
     earlier = [it.blamed for it in others if not {*it.blamed} <= {*main.blamed}]
     own = NOTHING_SAID

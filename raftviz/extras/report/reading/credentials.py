@@ -47,7 +47,7 @@ _HINT = re.compile(
 
 
 def masked(line: bytes) -> bytes:
-    """Replace the credentials in URLs, and the values of keys such as ``password``, and the owners of home folders."""
+    """Replace credentials in URLs, values of keys such as ``password``, stored data, and owners of home folders."""
     if b"@" in line:
         line = _URL_USER.sub(rb"\1" + MASK, line)
     if _HINT.search(line.lower()):
