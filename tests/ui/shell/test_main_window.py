@@ -14,6 +14,7 @@ from raftviz.core.sim.host import Status
 from raftviz.core.sim.links.network import Flight, HeldFlight
 from raftviz.files.scenario_files import read_scenario, shipped_scenarios
 from raftviz.raft.messages import AppendEntriesResponse
+from raftviz.raft.reasons import RAFTVIZ_RULE
 from raftviz.raft.server import Candidate
 from raftviz.system.platforms.keyboard import key_text
 from raftviz.ui.base.widgets.glossary_label import GlossaryLabel
@@ -94,7 +95,7 @@ class TestKeyboard:
             assert person.state.hosts == hosts
 
     @pytest.mark.long
-    def test_each_step_shows_a_reason_with_a_section_of_the_paper(self, person: Person) -> None:
+    def test_each_step_shows_a_reason_with_the_source_of_its_rule(self, person: Person) -> None:
         for _ in range(60):
             person.press("Alt+Shift+Right")
             labels = person.window.caption_widget.findChildren(QLabel)
@@ -102,7 +103,7 @@ class TestKeyboard:
             words = [label.text() for label in labels if label.isVisible()]
             assert person.window.caption_widget.findChild(GlossaryLabel).text() in words
             assert all(words), words
-            assert any("§" in word for word in words)
+            assert any("§" in word or RAFTVIZ_RULE in word for word in words)
 
     @pytest.mark.slow
     def test_keys_select_and_drop_an_acknowledgement(self, person: Person) -> None:
