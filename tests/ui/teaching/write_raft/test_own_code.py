@@ -103,7 +103,8 @@ def test_the_next_student_gets_a_new_file(person: Person, deletion: str) -> None
 
 
 def test_the_exercises_behind_the_home_page_get_the_next_students_file(person: Person) -> None:
-    person.window.command_actions["home"].trigger()
+    person.home()
+    assert person.window.context.get(Activities).is_at_home
     person.window.students.choose("Dan")
     assert person.window.lab.path.name == "my_raft_2.py"
 
@@ -124,7 +125,7 @@ def test_an_open_draft_does_not_bring_a_removed_student_back(person: Person) -> 
 
 def test_a_draft_survives_a_reset(person: Person) -> None:
     write(person, "return (")
-    restart(person)
+    person.window.lab.close_file()
     person.window.students.ask_to_forget()
     person.answer("confirm")
     restart(person)
