@@ -7,7 +7,7 @@ doesn't import the exercises or the algorithm.
 
 import time
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 
@@ -90,15 +90,20 @@ class CodeHistory:
         """Return the latest version of each function in a file, by rule."""
         return {version.rule: version for version in reversed(self._select("path", str(path)))}
 
-    def add(self, version: CodeVersion, replaced: Collection[str] = ()) -> None:
-        """Store a function's latest version, instead of the ``replaced`` bodies that have no verdict."""
-        key = self._key(version)
+    def add(self, versions: Collection[CodeVersion], replaced: Iterable[CodeVersion] = ()) -> None:
+        """Store the latest versions of some functions, instead of the ``replaced`` ones that have no verdict."""
         verdict = f"COALESCE((SELECT verdict FROM code_version WHERE {_OF_CODE}), '')"
         insert = f"INSERT OR REPLACE INTO code_version VALUES (?, ?, ?, ?, ?, ?, {verdict}, ?)"
-        row = *key, version.base, version.is_typed, *key, int(time.time())
-        gone = (self._key(version._replace(code=code)) for code in replaced)
-        self._file.change([*((f"{_DELETE} AND verdict = ''", old) for old in gone), (insert, row)])
-        self._drop_oldest(version.rule)
+        changes: list[_Statement] = [
+            (f"{_DELETE} AND verdict = ''", self._key(old)) for old in replaced
+        ]
+        for version in versions:
+            key = self._key(version)
+            changes.append((insert, (*key, version.base, version.is_typed, *key, int(time.time()))))
+        if changes:
+            self._file.change(changes)
+        for version in versions:
+            self._drop_oldest(version.rule)
 
     def set_verdict(self, version: CodeVersion, verdict: str, instead_of: str) -> None:
         """Give a version a verdict, if it has none or ``instead_of``."""

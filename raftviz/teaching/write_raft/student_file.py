@@ -191,15 +191,19 @@ class StudentFile:
         """Continue with a text that wasn't typed here, and keep the code it replaces. Raises RuleFileError."""
         self._set_text(text)
         known = {*self.rules, *self._latest, *self.drafts}
-        for rule in (name for name in RULE_NAMES if name in known):
+        rules = (name for name in RULE_NAMES if name in known)
+        changed = [rule for rule in rules if self.function(rule).body != self._last(rule).base]
+        for rule in changed:
+            self._set_aside(rule)
+        stored, new = self.history.latest(self.path), []
+        for rule in changed:
             body = self.function(rule).body
-            if body != self._last(rule).base:
-                self._set_aside(rule)
-                stored = self.history.latest(self.path).get(rule)
-                if stored is None or stored.code != body:  # Another window may have typed it.
-                    stored = CodeVersion(self.path, rule, body, body)
-                    self.history.add(stored)
-                self._latest[rule] = stored._replace(base=body)
+            if rule in stored and stored[rule].code == body:  # Another window has typed it.
+                self._latest[rule] = stored[rule]._replace(base=body)
+            else:
+                self._latest[rule] = CodeVersion(self.path, rule, body, body)
+                new.append(self._latest[rule])
+        self.history.add(new)
         self.replaced = {
             rule: code
             for rule, code in self.replaced.items()
@@ -229,7 +233,7 @@ class StudentFile:
         if all(old.code != version.code for old in self.history.versions(rule)):
             unfinished.add(version.code)
         obsolete = unfinished - {version.code, version.base}
-        self.history.add(version, obsolete)
+        self.history.add([version], (version._replace(code=code) for code in obsolete))
         unfinished -= obsolete
         self._latest[rule] = version
 
