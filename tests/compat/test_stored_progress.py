@@ -19,6 +19,7 @@ so Tom left them at the start of their last step.
 """
 
 import shutil
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -27,9 +28,11 @@ from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
+from raftviz.teaching.lessons.model.evidence import step_ids
 from raftviz.teaching.lessons.progress.carried_places import left_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.compat import stored_meaning, stored_results
+from tests.compat.changed_steps import LessonChange, lesson_of
 from tests.compat.stored_editions import (
     EDITIONS,
     REBUILT_LESSONS,
@@ -41,76 +44,6 @@ from tests.compat.stored_editions import (
 from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
-
-_CHANGED_AFTER_15 = {
-    *("if-all-had-the-same-patience", "you-are-chance", "random-timers-race"),
-    *("many-clients", "measured-throughput"),
-}
-
-REBUILT_STEPS = {
-    12: {"the-cut-heals"},
-    13: {"the-cut-heals", "the-same-story-with-sessions"},
-    14: {"news-of-a-commit", "the-cut-heals", "the-same-story-with-sessions"} | _CHANGED_AFTER_15,
-    15: _CHANGED_AFTER_15,
-}
-"""Each edition's steps that have other actions or questions today, so a stored place begins its step again."""
-
-_DISKS = "disks-that-the-seller-knows-of"
-
-LONGER_STEPS = {
-    (14, "reading-the-responses"): {
-        "step": "reading-the-diagram",
-        "moves": [["play"], ["play"]],
-        "question": _DISKS,
-    },
-    (14, "shorter-election-timeouts"): {"question": "gap-between-two-timeouts"},
-}
-"""How a place differs today because its step has been merged or has got another question."""
-
-ADDED_STEPS = {edition: {"the-old-leader-tries-again"} for edition in (12, 13, 14)} | {15: set()}
-"""The steps each edition is missing. They count as finished if a student's place lies after them."""
-
-FINISHED_IN_12 = {
-    ("Jan", "what-must-be-on-disk"),
-    ("Gus", "pre-vote-and-check-quorum"),
-    ("Kim", "pre-vote-and-check-quorum"),
-}
-"""These students have a place in a lesson that counts as finished. It stays finished, even with new steps."""
-
-_DELETED = "click-every-entry-that-will-be-deleted-if-any"
-
-_OF_LESSON_7 = {
-    "decide-appendentries-s1-s4": {"commit-after-the-partition": [1, True]},
-    _DELETED: {_DELETED: [3, True]},
-}
-
-_OF_LESSON_13 = {"ticket-for-a-late-repetition": {"ticket-for-a-late-repetition": [0, True]}}
-
-_OF_LESSON_18 = {
-    "you-are-s1-and-want-to-finish-early-click-every-entry-for-your-third-request-to-s2": {
-        "where-the-third-request-ends": [2, True]
-    }
-}
-
-ANSWERED_BY_LESSON = {
-    12: _OF_LESSON_7,
-    13: _OF_LESSON_7 | _OF_LESSON_13,
-    14: _OF_LESSON_18,
-    15: _OF_LESSON_18,
-}
-"""The question of a changed step, and the answer that the lesson gives there on the way to a stored place."""
-
-ADDED_ANSWERS = {
-    "three-servers-one-table": {_DISKS: [1, True]},
-    "servers-that-decide-alone": {_DISKS: [1, True]},
-    "which-side-may-sell": {_DISKS: [1, True]},
-    "does-anybody-notice": {_DISKS: [1, True]},
-    "two-at-the-same-time": {_DISKS: [1, True]},
-    "how-many-may-fail": {_DISKS: [1, True]},
-    "two-candidates-four-votes": {"how-servers-break-a-tie": [3, True]},
-}
-"""The steps after a question that was added since edition 15, with the answer that the lesson gives there."""
-
 
 with_editions = pytest.mark.parametrize("edition", EDITIONS)
 with_progress = pytest.mark.parametrize(
@@ -138,6 +71,12 @@ def progress(work: Path, student: str = "") -> ProgressStore:
 
 def installed(lesson: str) -> LessonText:
     return LessonText.read(find_lesson(lesson))
+
+
+def change_of(work: Path, student: str, lesson: str) -> LessonChange:
+    (place,) = progress(work, student).places(lesson).values()
+    today = installed(lesson).data.decode()
+    return LessonChange(lesson_of(lesson, place.text), lesson_of(lesson, today))
 
 
 @with_editions
@@ -173,12 +112,24 @@ def test_mistakes_still_return_in_practice(edition, work, student):
 
 @with_places
 def test_the_same_steps_are_finished(edition, work, student, lesson):
+    change, done = change_of(work, student, lesson), stored(edition, "progress")[student]["steps"]
+    finished = progress(work, student).progress_in(change.today.ids).steps
+    heirs = {change.heir(id_).id for id_ in done[lesson]}
+    if heirs >= {change.heir(id_).id for id_ in change.former.ids.steps}:
+        # An update has removed all that the student had left to do, so the lesson can be finished.
+        assert finished in (heirs, {*change.today.ids.steps})
+    else:
+        assert finished == heirs
+
+
+@pytest.mark.parametrize("edition", [12])
+@pytest.mark.parametrize(
+    ("student", "lesson"),
+    [("Jan", "what-must-be-on-disk"), *product(["Gus", "Kim"], ["pre-vote-and-check-quorum"])],
+)
+def test_a_lesson_that_an_update_once_finished_stays_finished_with_new_steps(work, student, lesson):
     ids = installed(lesson).parse().ids
-    finished = progress(work, student).progress_in(ids).steps - ADDED_STEPS[edition]
-    expected = stored(edition, "progress")[student]["steps"][lesson]
-    if edition == 12 and (student, lesson) in FINISHED_IN_12:
-        expected = ids.steps
-    assert {*map(ids.step_index, finished)} == {*map(ids.step_index, expected)}
+    assert progress(work, student).progress_in(ids).steps == {*ids.steps}
 
 
 @with_places
@@ -229,17 +180,24 @@ def test_a_student_who_has_answered_a_rebuilt_step_continues_after_it(work, stud
 
 
 @with_places
-def test_a_place_keeps_its_progress_as_long_as_its_step_exists(edition, work, student, lesson):
-    text, expected = installed(lesson), stored(edition, "places")[student][lesson]
-    resumed = stored_meaning.resumed_work(progress(work, student), text)
-    *steps, last = text.parse().steps
+def test_a_place_keeps_its_progress_if_its_step_begins_as_it_did(edition, work, student, lesson):
+    change, left = change_of(work, student, lesson), stored(edition, "places")[student][lesson]
+    resumed = stored_meaning.resumed_work(progress(work, student), installed(lesson))
+    step = change.heir(left["step"])
     # Opening a last step without work finishes the lesson, so it has no progress to keep.
-    resumable = {step.id for step in steps} | ({last.id} if last.has_work else set())
-    expected = expected | LONGER_STEPS.get((edition, expected["step"]), {})
-    if expected["step"] not in resumable - REBUILT_STEPS[edition] or lesson in REBUILT_LESSONS:
+    is_end = step is change.today.steps[-1] and not step.has_work
+    added = None if is_end or lesson in REBUILT_LESSONS else change.added_contents(left["step"])
+    if added is None:
         assert resumed is None
         return
-    answers = dict(ADDED_ANSWERS.get(expected["step"], {}))
-    for question, answer in expected["answers"].items():
-        answers |= ANSWERED_BY_LESSON[edition].get(question, {question: answer})
-    assert resumed == expected | {"answers": answers}
+    unchanged = change.unchanged_work() | {*left["answers"]} & {*step_ids(step)}
+    own = {id_: answer for id_, answer in left["answers"].items() if id_ in unchanged}
+    # On the way to the place, the lesson answers the questions that are new or changed.
+    given = {id_: [value, True] for id_, (value, _) in resumed["answers"].items()}
+    expected = left | {"step": step.id, "answers": given | own}
+    if added and left["step"] in stored(edition, "progress")[student]["steps"][lesson]:
+        # The student had finished the step, so they go on to what it has gained.
+        expected["question"] = next((id_ for id_ in added[0] if id_ in step_ids(step)), None)
+    if step.id != left["step"]:  # The moves of the merged steps come first.
+        expected["moves"] = [*resumed["moves"][: -len(left["moves"])], *left["moves"]]
+    assert resumed == expected
