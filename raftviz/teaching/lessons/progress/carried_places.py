@@ -101,6 +101,19 @@ def left_step(store: ProgressStore, text: LessonText) -> LeftStep | None:
     return LeftStep(number, draw, place.has_work, following, _without_fixes(lesson, passed_over))
 
 
+def first_step(store: ProgressStore, lesson: Lesson, left: LeftStep | None) -> int:
+    """Return the index of the step at which a student continues whose progress changes are lost."""
+    if left and left.number is not None:
+        return left.number if left.following is None else left.following
+    if lesson.candidates:
+        # The finished steps can be about another bug, and later steps would reveal this one.
+        found = store.found_bugs(lesson.ids)
+        has_answered = store.answers(lesson.ids).keys() & lesson.ids.questions
+        if left or not has_answered or (found and lesson.hidden_variant not in found):
+            return 0
+    return store.first_unfinished_step(lesson.ids)
+
+
 def _without_fixes(lesson: Lesson, ids: Collection[str]) -> tuple[str, ...]:
     return tuple(step.id for step in lesson.steps if step.id in ids and not step.fix)
 

@@ -14,6 +14,7 @@ from raftviz.core.sim.settings import Settings
 from raftviz.files.session_writer import SessionWriter, outline_of
 from raftviz.raft.variants import VARIANTS
 from raftviz.teaching.lessons.library.catalog import LessonFile
+from raftviz.teaching.lessons.progress.carried_places import first_step
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.cards.against_raft_cards import AGAINST_RAFT
 from raftviz.ui.teaching.lessons.control.homework_step import first_tries
@@ -94,14 +95,13 @@ def test_the_window_first_hides_a_bug_that_no_lesson_explains(qtbot: QtBot) -> N
                 assert lesson.candidates[progress.draw_number(lesson)] not in explained_bugs()
 
 
-def test_progress_from_a_guided_version_does_not_skip_the_hunt(person: Person) -> None:
+def test_progress_from_a_guided_version_does_not_skip_the_hunt() -> None:
     lesson = next(found.lesson for found in HUNTS if found.name == "told-too-early")
     assert lesson is not None
-    progress = person.window.lessons.progress
-    progress.store = guided_progress(lesson.name, 3)
-    assert progress.first_unfinished_step(lesson) == 0
-    progress.store.answered(lesson.name, lesson.steps[2].predictions[0].id, right=True)
-    assert progress.first_unfinished_step(lesson) == 3
+    store = guided_progress(lesson.name, 3)
+    assert first_step(store, lesson, None) == 0
+    store.answered(lesson.name, lesson.steps[2].predictions[0].id, right=True)
+    assert first_step(store, lesson, None) == 3
 
 
 def open_hunt(person: Person, folder: Path) -> None:

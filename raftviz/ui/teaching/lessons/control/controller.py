@@ -43,7 +43,6 @@ if TYPE_CHECKING:
 
     from raftviz.teaching.lessons.library.source import LessonSource, LessonText
     from raftviz.teaching.lessons.model.lesson import Lesson
-    from raftviz.teaching.lessons.progress.carried_places import LeftStep
     from raftviz.teaching.lessons.running.runner import LessonRun
     from raftviz.ui.teaching.lessons.control.homework_step import OpenedItem
     from raftviz.ui.teaching.lessons.pointers.pointer_outline import PointerOutline
@@ -299,7 +298,7 @@ class LessonController(QObject):
     def _resume(self, text: "LessonText", step: str) -> None:
         """Continue the student's own run, or else begin a step. Say if this is not the expected place."""
         from raftviz.teaching.lessons.library.source import errors_of
-        from raftviz.teaching.lessons.progress.carried_places import left_step
+        from raftviz.teaching.lessons.progress.carried_places import first_step, left_step
 
         self.active.save_place()
         with errors_of(text.source):
@@ -313,7 +312,7 @@ class LessonController(QObject):
             notices.append(LINKED_STEP_IS_GONE)
         change = ""
         if not self.active.resume(text, ids if at is None else [ids[at]]):
-            first = self._first_step(lesson, left) if at is None else at
+            first = first_step(self.progress.store, lesson, left) if at is None else at
             self.active.start(text)
             if first:
                 self.active.is_resumed = at is None
@@ -341,14 +340,6 @@ class LessonController(QObject):
             for number, step in enumerate(earlier)
             if step.fix and step.id not in done
         ]
-
-    def _first_step(self, lesson: "Lesson", left: "LeftStep | None") -> int:
-        """Return the index of the step at which the student continues if the moves are lost."""
-        if left and left.number is not None:
-            return left.number if left.following is None else left.following
-        if left and lesson.candidates:  # The finished steps can be about another bug.
-            return 0
-        return self.progress.first_unfinished_step(lesson)
 
     def ask_to_open(self, name: str, step: str = "") -> None:
         """Resume a lesson. If the open session has unsaved changes, first save them in an automatic copy."""

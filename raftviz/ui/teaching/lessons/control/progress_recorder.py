@@ -49,19 +49,6 @@ class ProgressRecorder:
             id_: right for id_, right in self.store.answers(ids).items() if id_ in ids.questions
         }
 
-    def first_unfinished_step(self, lesson: "Lesson") -> int:
-        """Return the index of the first step that the student has not finished, or 0.
-
-        If the finished steps can be about another bug than the one that the lesson hides now, return 0.
-        Later steps would reveal the solution.
-        """
-        if lesson.candidates:
-            found = self.store.found_bugs(lesson.ids)
-            has_answered = self.store.answers(lesson.ids).keys() & lesson.ids.questions
-            if not has_answered or (found and lesson.hidden_variant not in found):
-                return 0
-        return self.store.first_unfinished_step(lesson.ids)
-
     def place(self, text: "LessonText") -> LessonPlace | None:
         """Return where the student has left a lesson, or None.
 

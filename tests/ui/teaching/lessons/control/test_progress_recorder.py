@@ -20,4 +20,6 @@ def test_a_paused_recorder_finishes_no_step(qtbot, tmp_path, is_paused):
         recorder = person.window.lessons.progress
         with recorder.paused() if is_paused else nullcontext():
             recorder.save(student.run, ())
-        assert recorder.first_unfinished_step(student.run.lesson) == (0 if is_paused else 1)
+        assert recorder.store.first_unfinished_step(student.run.lesson.ids) == (
+            0 if is_paused else 1
+        )

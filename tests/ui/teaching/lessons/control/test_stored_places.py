@@ -1,50 +1,33 @@
-"""A lesson that a student has left in any release is finished when the student plays it to its end."""
+"""The window continues a stored lesson at the right step, and stores it as finished in the end.
 
-import zipfile
+``tests/teaching/lessons/progress/test_stored_places.py`` checks every place. Here, one stands for all at its step.
+"""
+
 from collections.abc import Iterator
-from pathlib import Path
-from tempfile import TemporaryDirectory
 
 import pytest
 
 from raftviz.core.session.session import Session
 from raftviz.core.sim.settings import Settings
-from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.parts import steps_text
-from raftviz.teaching.lessons.parsing.editions import archived_edition
 from raftviz.teaching.lessons.progress.course import course_item
-from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from raftviz.ui.teaching.lessons.control.controller import UNTRIED_FIX, LessonController
-from tests.course import shipped_lessons
-from tests.teaching.lessons.progress.skipped_work import skipped_work
+from tests.teaching.lessons.progress.stored_places import LESSONS, PLACES, resumed, stored_progress
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
-FILES = Path(__file__).parents[4] / "data"
-LESSONS = {found.name: found.lesson.ids for found in shipped_lessons()}
+LATEST = [*{(place.lesson, place.step): place for place in PLACES}.values()]
+"""For each step, the place that is most likely to keep its moves."""
+OLDEST = [*{place.lesson: place for place in reversed(PLACES)}.values()]
+"""For each lesson, the place after which it has changed most."""
 
 
-def stored_progress(release: str, folder: str | Path, student: str = "") -> ProgressStore:
-    """Return a copy of the progress in a folder such as ``homework-11``."""
-    (path,) = [*(FILES / release).glob("progress*.zip")] or [FILES / release / "work.zip"]
-    with zipfile.ZipFile(path) as archive:
-        return ProgressStore(Path(archive.extract("progress.sqlite", folder)), student)
-
-
-def stored_places() -> Iterator:
-    """Yield each half-done lesson. Early releases stored only its finished steps, and no place."""
-    for release in sorted(folder.name for folder in FILES.glob("homework-*")):
-        with TemporaryDirectory() as folder, (store := stored_progress(release, folder)).reading():
-            for student in store.students():
-                store.student = student
-                for name, ids in LESSONS.items():
-                    done = len(store.progress_in(ids).steps)
-                    if store.shown_steps(ids) or 0 < done < len(ids.steps):
-                        marks = () if name == "why-agree" else pytest.mark.long
-                        yield pytest.param(release, student, name, marks=marks)
-
-
-PLACES = [*stored_places()]
+def with_places(places: list) -> pytest.MarkDecorator:
+    cases = [
+        pytest.param(place, marks=() if place.lesson == "why-agree" else pytest.mark.long)
+        for place in places
+    ]
+    return pytest.mark.parametrize("place", cases, ids=str)
 
 
 def do_step(lessons: LessonController) -> None:
@@ -92,34 +75,27 @@ def lessons(shared_window, monkeypatch) -> Iterator[LessonController]:
     window.lessons.close()
 
 
-@pytest.mark.parametrize(("release", "student", "lesson"), PLACES)
-def test_the_course_shows_it_as_finished(lessons, tmp_path, release, student, lesson) -> None:
-    store = lessons.progress.store = stored_progress(release, tmp_path, student)
-    assert lessons.resume(lesson)
+def resume(lessons: LessonController, place, folder) -> None:
+    store = lessons.progress.store = stored_progress(place.release, folder, place.student)
+    expected = resumed(store, place.lesson).step
+    assert lessons.resume(place.lesson)
+    assert lessons.run.number == expected
     do_offered_fixes(lessons)
+
+
+@with_places(LATEST)
+def test_the_resumed_step_can_be_done_and_leaves_no_gap(lessons, tmp_path, place) -> None:
+    resume(lessons, place, tmp_path)
+    do_step(lessons)
+    ids, store = LESSONS[place.lesson], lessons.progress.store
+    for later in ids.steps[lessons.run.number + 1 :]:
+        store.step_done(place.lesson, later)
+    assert store.progress_in(ids).steps == {*ids.steps}
+
+
+@with_places(OLDEST)
+def test_the_course_shows_a_lesson_as_finished_at_its_end(lessons, tmp_path, place) -> None:
+    resume(lessons, place, tmp_path)
     play_to_end(lessons)
-    assert course_item(store, LESSONS[lesson], "A title", 10).state.startswith(
-        ("Finished", "Your best")
-    )
-
-
-@pytest.mark.parametrize(("release", "student", "lesson"), PLACES)
-def test_it_skips_no_work_that_lay_ahead(lessons, tmp_path, release, student, lesson) -> None:
-    store = lessons.progress.store = stored_progress(release, tmp_path, student)
-    name = store.name_of_places(LESSONS[lesson])
-    edition, place = next(iter(store.places(name).items()), ("", None))
-    rows = store.file.execute("SELECT id FROM step WHERE student = ?", student)
-    finished = {id_ for (id_,) in rows}
-    assert lessons.resume(lesson)
-    today, opened = lessons.run.lesson, lessons.run.number
-    if place is None:
-        assert finished >= {*today.ids.steps[:opened]}
-        return
-    data = place.text.encode() or archived_edition(name, edition)
-    former = LessonText(Path(f"{name}.md"), data, place.draw).parse()
-    done = [step for step in former.steps if step.id in finished]
-    assert not skipped_work(today, opened, former, former.ids.steps.index(place.step), done)
-
-
-def test_each_release_with_places_is_tested() -> None:
-    assert {f"homework-{number}" for number in range(2, 13)} <= {row.values[0] for row in PLACES}
+    item = course_item(lessons.progress.store, LESSONS[place.lesson], "A title", 10)
+    assert item.state.startswith(("Finished", "Your best"))
