@@ -145,7 +145,7 @@ class TestKeyboard:
         assert {flight.source for flight in new} == {leader}
         assert len(new) == 4
 
-    @pytest.mark.long
+    @pytest.mark.slow
     def test_all_logs_match_after_a_partition_is_healed(self, person: Person) -> None:
         play_until_led(person)
         person.press("X")
@@ -158,7 +158,7 @@ class TestKeyboard:
         assert not groups(person)
         for _ in range(400):
             person.press("Shift+Right")
-            if len(logs(person)) == 1 and not person.state.clients[-1].operation:
+            if len(logs(person)) == 1:
                 break
         assert len(logs(person)) == 1
         assert not person.session.violations
