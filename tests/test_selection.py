@@ -59,7 +59,6 @@ def test_each_change_runs_the_tests_of_raft_and_of_earlier_releases(
         "test_rebuilt_lessons",
         "test_reworded_work",
         "test_stored_links",
-        "test_stored_progress",
     )
     files = [file for file in (clone / "tests").glob(pattern) if file.stem not in sampled]
     assert files

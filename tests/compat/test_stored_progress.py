@@ -18,14 +18,11 @@ Edition 15 was played in the same way. In a *Fix it*, the wrong answer is a bad 
 so Tom left them at the start of their last step.
 """
 
-import shutil
 from itertools import product
 from pathlib import Path
 
 import pytest
 
-from raftviz.core.session.session import Session
-from raftviz.core.sim.settings import Settings
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.evidence import step_ids
@@ -36,12 +33,10 @@ from tests.compat.changed_steps import LessonChange, lesson_of
 from tests.compat.stored_editions import (
     EDITIONS,
     REBUILT_LESSONS,
-    case,
     stored,
     unpacked,
     with_keys,
 )
-from tests.ui.user import SharedWindow
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shipped")]
 
@@ -56,13 +51,6 @@ with_places = with_keys("places", "student", "lesson")
 @pytest.fixture
 def work(edition: int, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return unpacked(edition, "work", tmp_path_factory)
-
-
-@pytest.fixture(scope="module")
-def lessons(qapp):
-    shared = SharedWindow()
-    yield shared.open(Session.of_settings(Settings())).window.lessons
-    shared.close()
 
 
 def progress(work: Path, student: str = "") -> ProgressStore:
@@ -140,28 +128,6 @@ def test_a_place_is_at_the_step_to_which_its_id_leads(edition, work, student, le
     assert left.number == text.parse().ids.step_index(
         stored(edition, "places")[student][lesson]["step"]
     )
-
-
-@pytest.mark.parametrize(
-    ("edition", "student", "lesson"),
-    [
-        pytest.param(edition, student, lesson, marks=pytest.mark.long)
-        if edition < 14 or student != "Max"
-        else case(edition, student, lesson)
-        for edition in EDITIONS
-        for student, places in stored(edition, "places").items()
-        for lesson in places
-        if edition != 14 or student == "Max"  # Opening all 141 places takes over half a minute.
-    ],
-)
-def test_the_window_opens_a_place_at_its_step(edition, work, tmp_path, lessons, student, lesson):
-    shutil.copy(work / "progress.sqlite", tmp_path)
-    lessons.progress.store = progress(tmp_path, student)
-    left = left_step(lessons.progress.store, installed(lesson))
-    assert lessons.resume(lesson)
-    opened = lessons.run.number
-    lessons.close()
-    assert opened in (left.number, left.following)
 
 
 @pytest.mark.parametrize(("edition", "student"), [(12, "Fay"), (12, "Kim")])

@@ -9,7 +9,12 @@ from typing import NamedTuple
 from raftviz.teaching.lessons.library.catalog import find_lesson
 from raftviz.teaching.lessons.library.source import LessonText
 from raftviz.teaching.lessons.model.lesson import Lesson
-from raftviz.teaching.lessons.progress.carried_places import find_place, first_step, left_step
+from raftviz.teaching.lessons.progress.carried_places import (
+    LeftStep,
+    find_place,
+    first_step,
+    left_step,
+)
 from raftviz.teaching.lessons.progress.resuming import resumed_run
 from raftviz.teaching.lessons.progress.student_progress import ProgressStore
 from tests.course import shipped_lessons
@@ -61,6 +66,7 @@ class Resumed(NamedTuple):
     lesson: Lesson
     step: int
     passed_over: set[str]
+    left: LeftStep | None
 
 
 def resumed(store: ProgressStore, name: str) -> Resumed:
@@ -71,4 +77,5 @@ def resumed(store: ProgressStore, name: str) -> Resumed:
     lesson, place = text.parse(), find_place(store, text)
     run = place and place.step in lesson.ids.steps and resumed_run(lesson, place)
     step = run.number if run else first_step(store, lesson, left)
-    return Resumed(lesson, step, {*(left.passed_over if left else ())} & {*lesson.ids.steps[:step]})
+    passed_over = {*(left.passed_over if left else ())} & {*lesson.ids.steps[:step]}
+    return Resumed(lesson, step, passed_over, left)

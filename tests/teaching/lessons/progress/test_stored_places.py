@@ -43,6 +43,8 @@ def assert_rest_finishes_it(store, opened: Resumed) -> None:
 def test_the_steps_ahead_have_all_open_work_and_finish_the_lesson(tmp_path, place) -> None:
     store = stored_progress(place.release, tmp_path, place.student)
     opened = resumed(store, place.lesson)
+    if opened.left and opened.left.number is not None:
+        assert opened.step in (opened.left.number, opened.left.following)
     assert_skips_no_work(store, opened)
     assert_rest_finishes_it(store, opened)
 
