@@ -109,9 +109,7 @@ class DocumentController(QObject):
         self.session = self._controller.session
         """The session that the user opened. A comparison with a file does not change this value."""
         self.lesson_session: Session | None = None
-        """The session of the open lesson, or None. raftviz never asks the user to save this
-        session.
-        """
+        """The session of the open lesson, or None. Its changes only count once the user writes a note."""
         self.is_modified = False
         """Whether the session has unsaved changes."""
         self.edits = 0
@@ -120,6 +118,7 @@ class DocumentController(QObject):
         self._next: SessionFile | None = None
         self.autosave = SessionCopies()
         self.draft: OpenDraft | None = None
+        self._first_notes: set[str] = set()
         self._is_discarded = False
         self._recording: _SavedRecording | None = None
         self._question: QObject | None = None
@@ -177,6 +176,7 @@ class DocumentController(QObject):
         self.autosave.close_copy()
         self._is_discarded = False
         session = self.session = self._controller.session
+        self._first_notes = self._notes
         known, self._next = self._next, None
         if known is None or known.session is not session:
             known = None
@@ -195,10 +195,15 @@ class DocumentController(QObject):
     def _update_modified(self) -> None:
         self.edits += 1
         untouched = self._known is None and is_fresh(self.session)
-        in_lesson = self.session is self.lesson_session
-        has_changes = not (untouched or in_lesson) and self.filed.is_modified
+        is_scratch = self.session is self.lesson_session and self._notes <= self._first_notes
+        has_changes = not (untouched or is_scratch) and self.filed.is_modified
         self.is_modified = has_changes and not self._is_discarded
         self.changed.emit()
+
+    @property
+    def _notes(self) -> set[str]:
+        notes = {branch.label.note for branch in self.session.history.visible}
+        return (notes | {mark.note for mark in self.session.bookmarks}) - {""}
 
     # Keep unsaved changes before the session or the window closes
 
